@@ -1,8 +1,9 @@
-import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type MathNode, parse } from 'mathjs/number';
+import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type MathNode } from 'mathjs/number';
 import { inputAt } from '../model/inputs.ts';
-import { headlineDeclarations, isHeadlineId, listKnownFigures, listPublicIds } from '../model/index.ts';
+import { findKnownFigure, headlineDeclarations, isHeadlineId, listPublicIds } from '../model/index.ts';
 import type { Unit } from '../units/index.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
+import { math } from './math.ts';
 import { BudgetParseError, rejectExpression } from './problem.ts';
 import { type ExpressionToken, tokenizeExpression } from './tokens.ts';
 import { expectedMetric, suggestMetric } from '../profile/metric-suggestions.ts';
@@ -94,7 +95,7 @@ export function printSubexpression(node: MathNode, operands: ParsedExpression['o
 
 function parseWithMathjs(source: string): MathNode {
   try {
-    return parse(source);
+    return math.parse(source);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return rejectExpression(
@@ -116,11 +117,11 @@ function resolveOperand(
   }
   if (next?.text === '(') rejectExpression(`function calls are not supported ("${text}")`);
   if (isHeadlineId(text)) return { kind: 'figure', text, unit: headlineDeclarations[text].unit };
-  const declaration = listKnownFigures().get(text);
   if (resolve && migratePath(text) !== text) rejectExpression(`${text} is now ${migratePath(text)}`);
   const path = resolve?.(text) ?? '';
   const input = inputAt(path);
   if (input?.kind === 'quantity') return { kind: 'figure', text: path, unit: input.unit };
+  const declaration = findKnownFigure(text);
   if (declaration === undefined) return rejectUnknownMetric(text);
   if (declaration.isIntermediate === true) {
     rejectExpression(`"${text}" is an intermediate formula, which can change in any release`, {

@@ -14,7 +14,7 @@ import {
   growingCounts,
   isBaselineRule,
   listDesignsNamed,
-  listKnownFigures,
+  findKnownFigure,
   measureHeadline,
   measureResults,
   nameDesign,
@@ -135,7 +135,7 @@ function toSnapshotFigure(
   id: string,
   { value, unit, bound, grows }: SavedPlanDocument['figures'][string],
 ): SnapshotFigure {
-  const label = listKnownFigures().get(id)?.label ?? id;
+  const label = findKnownFigure(id)?.label ?? id;
   return { value, label, ...(isUnit(unit) ? { unit } : {}), ...(bound && { bound }), ...(grows && { grows }) };
 }
 

@@ -1,6 +1,6 @@
 import type { SavedPlanDocument } from '../documents/saved-plan.ts';
 import { inputAt } from '../model/inputs.ts';
-import { listKnownFigures } from '../model/index.ts';
+import { findKnownFigure } from '../model/index.ts';
 import { valuesToTree } from '../profile/input-tree.ts';
 import { formerUnits } from '../profile/migration.ts';
 import { readValue } from '../profile/value.ts';
@@ -26,7 +26,7 @@ const locate = (path: string, problem: string | undefined): string | undefined =
 function checkFigure(id: string, { value, unit, range }: SavedPlanDocument['figures'][string]): string | undefined {
   if (!isUnit(unit)) return `unknown unit "${unit}"`;
   if (!Number.isFinite(value)) return 'the value is not a finite number';
-  const declared = listKnownFigures().get(id)?.unit;
+  const declared = findKnownFigure(id)?.unit;
   if (declared === undefined) return undefined;
   if (unit !== declared && unit !== formerUnits.get(id)) return `the unit must be ${declared}, not "${unit}"`;
   return canBeNegative(id) ? undefined : checkSigns(value, range?.low, range?.likely, range?.high);

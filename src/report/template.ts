@@ -8,7 +8,7 @@ import {
   type ResolvedInput,
   acceptsNone,
 } from '../model/inputs.ts';
-import { listKnownFigures, type Plan, usesOutbox } from '../model/index.ts';
+import { findKnownFigure, type Plan, usesOutbox } from '../model/index.ts';
 import { printQuantity, toDaily, type Unit } from '../units/index.ts';
 import {
   type Amount,
@@ -161,7 +161,7 @@ const isUnboundedDelay = (id: string, { horizons }: Plan): boolean =>
 function describeUnknown(id: string, plan: Plan, before: string): string {
   if (plan.unbounded.includes(id)) return 'an unbounded number of messages';
   if (isUnboundedDelay(id, plan)) return /(?:\(| is )$/.test(before) ? 'unbounded' : 'an unlimited time';
-  const unit = listKnownFigures().get(id)?.unit ?? inputUnit(id);
+  const unit = findKnownFigure(id)?.unit ?? inputUnit(id);
   return unit === undefined || plan.unknownCauses.length === 0 ? 'n/a' : (unknownPhrases[unit] ?? 'an unknown number');
 }
 

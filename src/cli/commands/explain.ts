@@ -6,6 +6,7 @@ import { inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
 import {
   headlineIds,
   isHeadlineId,
+  findKnownFigure,
   listKnownFigures,
   plan,
   ruleCatalogue,
@@ -110,7 +111,7 @@ const findRule = ({ FIGURE }: FigureArgument): RuleDescription | undefined =>
 
 const isShortName = (id: string): boolean => isHeadlineId(id) || findShortName(id) !== undefined;
 
-const isKnownId = (id: string): boolean => inputAt(id) !== undefined || listKnownFigures().has(id);
+const isKnownId = (id: string): boolean => inputAt(id) !== undefined || findKnownFigure(id) !== undefined;
 
 /** Whether FIGURE is looked up instead of computed: it names no metric or input, or there is no profile to plan. */
 function isSearch(args: FigureArgument, { cwd }: Io): boolean {

@@ -2,7 +2,7 @@ import {
   designOf,
   type DesignVerdict,
   hasTable,
-  listKnownFigures,
+  findKnownFigure,
   type Passage,
   type Plan,
   publishesOnly,
@@ -121,7 +121,7 @@ function describeCount(plan: Plan, path: string, noun: string): Text | undefined
   return [{ value, unit: '1' }, value === 1 ? ` ${noun}` : ` ${noun}s`];
 }
 
-const nameCause = (figure: string): string => sentenceCase(listKnownFigures().get(figure)?.label ?? figure);
+const nameCause = (figure: string): string => sentenceCase(findKnownFigure(figure)?.label ?? figure);
 
 function describeSide(plan: Plan, verdict: DesignVerdict, side: 'hop1' | 'hop2'): Hop {
   const total = amountOf(plan, `duplicates.${side}`);

@@ -1,5 +1,5 @@
 import type { Verification } from '../../documents/verify.ts';
-import { listKnownFigures } from '../../model/index.ts';
+import { findKnownFigure } from '../../model/index.ts';
 import type { Block, Cell, TableColumn, Section } from '../content.ts';
 import { renderJunit } from '../ci/junit.ts';
 import { markdownSections } from '../markdown/blocks.ts';
@@ -29,7 +29,7 @@ const nameCheck = ({ figure, field, apart }: Check): string =>
 
 function tabulateCheck(check: Check): Cell[] {
   const { figure = '', expected, got, holds } = check;
-  const unit = listKnownFigures().get(figure)?.unit ?? '1';
+  const unit = findKnownFigure(figure)?.unit ?? '1';
   const cell = (value: string | number | undefined): Cell =>
     typeof value === 'number' ? { value, unit, digits } : (value ?? 'missing');
   return [holds ? '✓' : '✗', nameCheck(check), cell(expected), cell(got)];
