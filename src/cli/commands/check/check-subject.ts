@@ -47,6 +47,8 @@ export interface Checker {
   readonly ignoredFlags: IgnoredFlags;
   readonly baseline: BaselineSource;
   readonly configuration: Configuration;
+  /** Whether a report lists notes, or a baseline compares them. Those on inputs take as long as the rest of a plan. */
+  readonly printsNotes: boolean;
   /** Options for building each subject's row of the report, including which findings fail the run. */
   readonly row: FleetRowOptions;
 }
@@ -170,7 +172,10 @@ async function planSubject(
     (note) => checker.notes.add(note),
   );
   if (variant !== undefined) rejectConflicts(variant, profile);
-  return plan(profile, { comparison: false });
+  // An accepted note is printed in every format.
+  const explainsInputs = checker.printsNotes || profile.inputs.has('accept');
+  const unused = explainsInputs || checker.flags.length > 0;
+  return plan(profile, { comparison: false, unused, trials: explainsInputs });
 }
 
 /** Finds the baseline version of a subject, or the reason why there is none. */

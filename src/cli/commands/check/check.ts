@@ -73,7 +73,7 @@ export const check = command({
       runReport(
         {
           document: 'check',
-          read: async () => {
+          read: async (formats) => {
             const sources = createCachedSources(io.cwd, io.filesRead);
             const flags = readInputFlags(args);
             // Output, budget and price files are not profiles, even if a directory or glob matches them.
@@ -115,6 +115,7 @@ export const check = command({
               flags,
               baseline,
               configuration,
+              printsNotes: args.baseline !== undefined || !formats.every((format) => withoutNotes.includes(format)),
               row: {
                 policy: choosePolicy(args['fail-on'] ?? checkLevel),
                 // Substitutes rounded metric values into the messages of findings.
@@ -162,6 +163,9 @@ export const check = command({
       ),
     ),
 });
+
+/** The formats that list only failures and warnings. */
+const withoutNotes = ['text', 'markdown', 'junit', 'github'];
 
 /** The flags that have no effect on a service whose settings are checked without a plan. */
 const planningFlags = ['set', 'cost', 'prices', 'budget', 'budgets'];
