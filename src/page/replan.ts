@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { ignoredQueues, input } from '../documents/document.ts';
 import { hasOneWindow, inputAt, isExplicit, isUserEntered, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { plan, type Plan } from '../model/index.ts';
-import { type Sampling, withUncertainty } from '../model/explore.ts';
+import { type Sampling, withHeadlineRanges } from '../model/explore.ts';
 import { type Fault, type FlagValue, InputError, loadProfile } from '../profile/index.ts';
 import { detachPreset, findExtendedPreset, loadPreset, presetSources } from '../profile/embedded-presets.ts';
 import { firstEffectPath } from '../profile/effect-list.ts';
@@ -89,7 +89,10 @@ const describeUnpriced = ({ profile }: Plan): Fault => ({
 /** Plans again as the command line would with the same `--preset` and the flags of the changed inputs. */
 export function replan(page: EmbeddedData, edits: Edits): ReplanResult {
   try {
-    return { ok: true, plan: withUncertainty(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling) };
+    return {
+      ok: true,
+      plan: withHeadlineRanges(plan(applyChanges(findBase(page, edits), edits.changes)), page.sampling),
+    };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     const cloud = edits.changes.get('cost.service');

@@ -1,6 +1,6 @@
 import type { Profile } from '../../model/inputs.ts';
 import { listObjections, plan as planOf } from '../../model/index.ts';
-import { drawsOf, withUncertainty } from '../../model/explore.ts';
+import { drawsOf, withHeadlineRanges, withUncertainty } from '../../model/explore.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Invocation } from '../../report/answer/next.ts';
 import { command, type OrderedArguments } from '../command.ts';
@@ -117,7 +117,10 @@ export const plan = command({
           // The text and Markdown summaries do not show the results of the slower searches (such as thresholds, and
           // which missing inputs could change the recommendation), so those searches are skipped for them.
           const details = full || formats.some((format) => format !== 'text' && format !== 'markdown');
-          const result = withUncertainty(planOf(profile, { details, trials: details }), sampling);
+          const planned = planOf(profile, { details, trials: details });
+          const result = formats.includes('json')
+            ? withUncertainty(planned, sampling)
+            : withHeadlineRanges(planned, sampling, details);
           return {
             ...(checkBudgets?.(result) ?? { plan: result, gate: undefined }),
             full,
