@@ -8,6 +8,7 @@ import type { Profile } from './model/inputs.ts';
 import {
   loadProfile as load,
   type ProfileRequest,
+  type ProfileSources,
   type ProfileText,
   type ProfileValues,
   readStatedInputs,
@@ -21,6 +22,7 @@ import { renderText as renderTextOn } from './report/plan/text.ts';
 import { selectReading, type Settings } from './library/settings.ts';
 import { rejectConflicts, requestSettings } from './tools/settings/apply-variant.ts';
 import { selectVariant } from './tools/settings/select-variant.ts';
+import { keepRecent } from './units/index.ts';
 import { version } from './version.ts';
 import type { CheckedValues } from './profile/input-tree.ts';
 
@@ -105,6 +107,9 @@ export interface TextOptions {
   readonly color?: boolean;
 }
 
+/** Presets are parsed once for each `ProfileSources`. Files are still read at every call. */
+const keepSources = keepRecent<ProfileSources>();
+
 /**
  * Loads and validates a profile. Precedence, highest first: values, file or text, settings, preset, defaults.
  * @throws InputError listing every error with its location.
@@ -120,7 +125,7 @@ export function loadProfile<const Values extends ProfileValues>({
   const cwd = process.cwd();
   const profile = file === undefined ? toProfileText(text) : readProfile(file, cwd);
   const userInputs = { ...(values === undefined ? {} : { values }), ...(profile === undefined ? {} : { profile }) };
-  const sources = profileSources(cwd);
+  const sources = keepSources(cwd, () => profileSources(cwd));
   // Configuration files can describe several queues or consumers, each of which is a variant. A profile uses one.
   const variant = settings && selectVariant(selectReading(settings, readStatedInputs(userInputs, sources)));
   const loaded = load(

@@ -10,11 +10,10 @@ export type * from './system.ts';
 
 /** A lookup that builds each entry when it is first asked for, and then keeps it. */
 function lookUpOnce<Entry>(build: (id: string) => Entry | undefined): (id: string) => Entry | undefined {
-  const entries = new Map<string, Entry>();
+  const entries = new Map<string, Entry | undefined>();
   return (id) => {
-    const entry = entries.get(id) ?? build(id);
-    if (entry !== undefined) entries.set(id, entry);
-    return entry;
+    if (!entries.has(id)) entries.set(id, build(id));
+    return entries.get(id);
   };
 }
 

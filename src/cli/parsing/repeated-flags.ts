@@ -19,8 +19,10 @@ export function keepLast(
     (later, flag) => (later.some((other) => conflicts(flag, other)) ? later : [flag, ...later]),
     [],
   );
+  const overridden = flags.filter((flag) => !kept.includes(flag));
+  const winners = overridden.map((flag) => kept.findLast((other) => conflicts(flag, other)));
   for (const last of kept) {
-    const dropped = flags.filter((flag) => kept.findLast((other) => conflicts(flag, other)) === last);
+    const dropped = overridden.filter((_, at) => winners[at] === last);
     if (dropped.length > 0) onNote(describeOverride(last, dropped));
   }
   return kept;

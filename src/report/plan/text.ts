@@ -54,11 +54,17 @@ function renderPart(part: Part, layout: Layout): string[] {
 const continues = ({ kind, topic }: Part, before: Part | undefined): boolean =>
   kind === before?.kind && (kind === 'line' || topic === before.topic);
 
-export function renderAnswer({ name, workload, parts }: Answer, layout: Layout): string[] {
+type PartRenderer = (part: Part) => readonly string[];
+
+export function renderAnswer(
+  { name, workload, parts }: Answer,
+  layout: Layout,
+  render: PartRenderer = (part) => renderPart(part, layout),
+): string[] {
   const title = [name === undefined ? [] : [{ strong: toSingleLine(name) }, ': '], workload].flat();
   return [
     ...renderProse(title, layout, 0, indent),
-    ...parts.flatMap((part, at) => [...(continues(part, parts[at - 1]) ? [] : ['']), ...renderPart(part, layout)]),
+    ...parts.flatMap((part, at) => [...(continues(part, parts[at - 1]) ? [] : ['']), ...render(part)]),
   ];
 }
 
@@ -67,23 +73,35 @@ const topics = Object.keys(form);
 const isCounted = ({ topic }: Part): boolean =>
   topic !== 'problem' && topics.indexOf(topic) <= topics.indexOf('assumed');
 
+/** Renders each part only once. */
+function createRenderer(layout: Layout): PartRenderer {
+  const rendered = new Map<Part, readonly string[]>();
+  return (part) => {
+    const lines = rendered.get(part) ?? renderPart(part, layout);
+    rendered.set(part, lines);
+    return lines;
+  };
+}
+
 /** Shortens the weakest parts until the summary fits its form. */
-function fitLines(answer: Answer, layout: Layout): Answer {
-  const fits = ({ parts }: Answer): boolean =>
-    renderAnswer({ ...answer, parts: parts.filter(isCounted) }, { ...layout, width: formWidth }).length <=
-    mostLines - 1 - form.next.lines;
-  let fitted = answer;
+function fitLines({ name, workload, parts }: Answer, layout: Layout, render: PartRenderer): Answer {
+  let fitted = parts;
   for (const topic of weakestFirst) {
-    if (fits(fitted)) break;
+    const lines = renderAnswer({ name, workload, parts: fitted.filter(isCounted) }, layout, render);
+    if (lines.length <= mostLines - 1 - form.next.lines) break;
     const shorten = (part: Part): Part | undefined =>
       part.topic === topic && part.kind !== 'statement' && part.shorten ? part.shorten() : part;
-    fitted = { ...fitted, parts: fitted.parts.flatMap((part) => shorten(part) ?? []) };
+    fitted = fitted.flatMap((part) => shorten(part) ?? []);
   }
-  return fitted;
+  return { name, workload, parts: fitted };
 }
 
 /** The summary of a plan; ends with a line break. It has the same content at every width. */
 export function renderText(plan: Plan, layout: Layout, gate?: Gate, invocation?: Invocation): string {
   const next = renderNext(describeNextStep(plan, invocation), layout);
-  return `${[...renderAnswer(fitLines(answerOf(plan, gate), layout), layout), '', ...next].join('\n')}\n`;
+  const ofForm = { ...layout, width: formWidth };
+  const renderInForm = createRenderer(ofForm);
+  const answer = fitLines(answerOf(plan, gate), ofForm, renderInForm);
+  const lines = renderAnswer(answer, layout, layout.width === formWidth ? renderInForm : undefined);
+  return `${[...lines, '', ...next].join('\n')}\n`;
 }
