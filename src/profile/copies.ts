@@ -1,4 +1,4 @@
-import { plan, type Plan } from '../model/index.ts';
+import { plan, type Plan, planBriefly } from '../model/index.ts';
 import { type Profile, withValues } from '../model/inputs.ts';
 import { detachPreset } from './embedded-presets.ts';
 import { InputError, loadProfile, type ProfileSources, type ProfileText } from './index.ts';
@@ -12,7 +12,7 @@ import { type Difference, listDifferences, type Pin } from './pins.ts';
  */
 function compareCopy(original: Plan, profile: ProfileText, sources: ProfileSources): readonly Difference[] {
   try {
-    return listDifferences(original, plan(loadProfile({ profile }, sources), { details: false }));
+    return listDifferences(original, planBriefly(loadProfile({ profile }, sources)));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return error.faults.map(({ message }) => ({ text: `is rejected (${message})` }));
@@ -71,7 +71,7 @@ export function copyProfile(
   print: (profile: Profile, pins: readonly Pin[]) => ProfileText,
   sources: ProfileSources,
 ): Copy {
-  const original = plan(stated, { details: false });
+  const original = plan(stated, { details: false, unused: false, trials: false });
   const wanted = listWanted(original);
   const compare = (profile: Profile, pins: readonly Pin[]): readonly Difference[] =>
     compareCopy(original, print(profile, pins), sources);
