@@ -1,8 +1,8 @@
 import type { Constraint } from '../model/explore.ts';
-import type { BudgetVerdict, FigureReader } from '../model/index.ts';
+import type { FigureReader } from '../model/index.ts';
 import { resolveKey, type SourceKind } from '../profile/short-names.ts';
 import { type Budget, readBudget } from './budget.ts';
-import { type Baseline, judgeBudget, noBaseline } from './judge.ts';
+import { type Baseline, type BudgetResult, measureBudget, noBaseline } from './judge.ts';
 import type { Figures } from './metric-lookup.ts';
 import type { BudgetProblem } from './problem.ts';
 
@@ -40,11 +40,11 @@ export function toConstraint(
   baseline: Baseline = noBaseline,
 ): Constraint {
   const { rule } = budget;
-  const judge = (read: FigureReader): BudgetVerdict => {
+  const judge = (read: FigureReader): BudgetResult => {
     const bounds = findBounds?.(read);
     const get: Figures['get'] = (id) =>
       Number.isFinite(read(id)) ? { ...bounds?.get(id), value: read(id) } : undefined;
-    return judgeBudget(budget, { get }, baseline);
+    return measureBudget(budget, { get }, baseline);
   };
   const operator = rule.kind === 'comparison' ? rule.operator : '<=';
   // In `50 GB >= size`, the right side is the one to report.

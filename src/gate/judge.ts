@@ -50,8 +50,9 @@ export const isPassingOutcome = (outcome: BudgetOutcome): boolean => outcome ===
 const cent = 0.01;
 
 export function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
-  const { expression, level, message, origin, measured } = budget;
-  const buildVerdict = (outcome: BudgetOutcome, parts: Partial<BudgetVerdict>): BudgetVerdict => ({
+  const { expression, level, message, origin } = budget;
+  const { outcome, ...parts } = measureBudget(budget, figures, baseline);
+  return {
     expression,
     level,
     outcome,
@@ -59,43 +60,46 @@ export function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline
     origin,
     figures: [...new Set([...budget.figures.values()].map(({ id }) => id))],
     ...parts,
-  });
+  };
+}
+
+/** What a verdict adds to its budget. */
+export type BudgetResult = Pick<BudgetVerdict, 'outcome' | 'measured' | 'limit' | 'baseline' | 'reason'>;
+
+export function measureBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetResult {
+  const { measured } = budget;
   const current = evaluateSide(budget, figures, measured, 'this plan');
-  if ('reason' in current) return buildVerdict('unknown', current);
+  if ('reason' in current) return { outcome: 'unknown', ...current };
   const measuredField = { measured: toDisplayUnit(current.value, measured) };
   if (budget.rule.kind === 'comparison') {
     const { limit, holds: compare } = budget.rule;
     const limitResult = evaluateSide(budget, figures, limit, 'this plan');
-    if ('reason' in limitResult) return buildVerdict('unknown', { ...measuredField, ...limitResult });
+    if ('reason' in limitResult) return { outcome: 'unknown', ...measuredField, ...limitResult };
     const isMet = compare(current.scope) === true;
     const parts = { ...measuredField, limit: toDisplayUnit(limitResult.value, limit) };
     const boundedFigures = listBoundedFigures(budget, figures);
+    const failsAtExtremes = (bounded: readonly BoundedFigure[]): boolean =>
+      listExtremeScopes(current.scope, bounded)
+        .slice(1)
+        .some((scope) => compare(scope) !== true);
     // A metric that grows without limit breaks the budget if the comparison fails for a very large value.
     const growingFigures = boundedFigures
       .filter(({ id }) => figures.get(id)?.grows === true)
       .slice(0, maxBoundedFigures);
-    if (
-      growingFigures[0] &&
-      listExtremeScopes(current.scope, growingFigures)
-        .slice(1)
-        .some((scope) => compare(scope) !== true)
-    ) {
-      return buildVerdict('broken', {
+    if (growingFigures[0] && failsAtExtremes(growingFigures)) {
+      return {
+        outcome: 'broken',
         ...parts,
         reason: `${growingFigures[0].id} has no bound, because the table is never cleaned`,
-      });
+      };
     }
     // The budget is met only if it also holds at the extremes of the metrics that are known only as bounds.
-    if (
-      isMet &&
-      (boundedFigures.length > maxBoundedFigures ||
-        listExtremeScopes(current.scope, boundedFigures).some((scope) => compare(scope) !== true))
-    ) {
-      return buildVerdict('unknown', { ...parts, reason: explainUndecidable(boundedFigures) });
+    if (isMet && (boundedFigures.length > maxBoundedFigures || failsAtExtremes(boundedFigures))) {
+      return { outcome: 'unknown', ...parts, reason: explainUndecidable(boundedFigures) };
     }
-    return buildVerdict(isMet ? 'met' : 'broken', parts);
+    return { outcome: isMet ? 'met' : 'broken', ...parts };
   }
-  if (baseline.kind === 'missing') return buildVerdict(baseline.outcome, { ...measuredField, reason: baseline.reason });
+  if (baseline.kind === 'missing') return { outcome: baseline.outcome, ...measuredField, reason: baseline.reason };
   const baselineFigures = withHeadlineFigures(baseline.figures, baseline.results);
   // A cost or headline figure that the baseline lacks passes as `new`. Otherwise, the change that first enables pricing
   // or adds a table could never pass.
@@ -103,10 +107,10 @@ export function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline
     ({ id }) => (id.startsWith('cost.') || isHeadlineId(id)) && baselineFigures.get(id) === undefined,
   );
   if (newFigure !== undefined) {
-    return buildVerdict('new', { ...measuredField, reason: `the baseline has no ${newFigure.id} to compare with yet` });
+    return { outcome: 'new', ...measuredField, reason: `the baseline has no ${newFigure.id} to compare with yet` };
   }
   const before = evaluateSide(budget, baselineFigures, measured, 'the baseline plan');
-  if ('reason' in before) return buildVerdict('unknown', { ...measuredField, ...before });
+  if ('reason' in before) return { outcome: 'unknown', ...measuredField, ...before };
   const { lowest, highest } = computeAllowedRange(budget.rule.limit, before.value);
   // Ignore floating-point rounding, with the same relative tolerance that mathjs uses for comparisons.
   const tolerance = 1e-12 * Math.max(Math.abs(current.value), Math.abs(before.value));
@@ -114,11 +118,12 @@ export function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline
     measured.unit === 'USD' && budget.rule.limit.kind === 'relative' && Math.abs(current.value - before.value) < cent;
   const isWithinLimit = isBelowCent || (current.value <= highest + tolerance && current.value >= lowest - tolerance);
   const bound = current.value > before.value ? highest : lowest;
-  return buildVerdict(isWithinLimit ? 'met' : 'broken', {
+  return {
+    outcome: isWithinLimit ? 'met' : 'broken',
     ...measuredField,
     baseline: toDisplayUnit(before.value, measured),
     ...(Number.isFinite(bound) ? { limit: toDisplayUnit(bound, measured) } : {}),
-  });
+  };
 }
 
 /** A metric whose value is only a lower or upper bound. `without` lists the unknown metrics that it omits. */
