@@ -24,7 +24,7 @@ export interface AdaptedPlan {
 }
 
 function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values: Record<string, string>): Plan {
-  return planToBuild(planProfile(withValues(profile, values)));
+  return planToBuild(planProfile(withValues(profile, values), { trials: false }));
 }
 
 /** Redis has no row that could hold the key, so a unique key that the planner chose gives way to dedup keys. */

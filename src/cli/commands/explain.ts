@@ -85,7 +85,7 @@ export const explain = command({
         read: () => loadProfileFromArguments(args, io),
         compute: (profile) => {
           if (id !== undefined && !isShortName(id)) requireInProfile(id, profile);
-          const planned = plan(profile);
+          const planned = plan(profile, { trials: false });
           const subject = id && resolveKey(id, readSourceKind(profile));
           // The explanation of an input says itself whether that input is ignored.
           const unused = planned.unused.filter(({ input }) => input !== subject);

@@ -1,6 +1,6 @@
 import { sanitizeLine } from '../../errors/input-error.ts';
 import { type Plan, plan, unprinted } from '../../model/index.ts';
-import { applies, inputPaths, type Profile } from '../../model/inputs.ts';
+import { applies, inputAt, inputPaths, type Profile } from '../../model/inputs.ts';
 import { nameFlagOrKey, shortenPaths } from '../../profile/input-names.ts';
 import { collectDependencies } from '../../report/explain/origins.ts';
 import type { Io } from '../io.ts';
@@ -23,10 +23,12 @@ export class IgnoredFlags {
    * @param reads the metrics and inputs that the command uses besides those of the summary
    */
   add(subject: Plan | Profile, reads: readonly string[] = []): void {
-    const { inputs } = 'figures' in subject ? subject.profile : subject;
+    const stated = 'figures' in subject ? subject.profile : subject;
     const isCandidate = (path: string): boolean =>
-      inputs.get(path)?.origin.kind === 'flag' && (this.#notes?.has(path) ?? true);
-    if (![...inputs.keys()].some(isCandidate)) {
+      stated.inputs.get(path)?.origin.kind === 'flag' && (this.#notes?.has(path) ?? true);
+    // An input without a condition applies to every plan, so it is not ignored by a command that reads it.
+    const isRead = (path: string): boolean => reads.includes(path) && inputAt(path)?.onlyWhen === undefined;
+    if (![...stated.inputs.keys()].some((path) => isCandidate(path) && !isRead(path))) {
       this.#notes = new Map();
       return;
     }

@@ -88,7 +88,7 @@ export const ddl = command({
     const { directory, for: target, schema, upgrade, short } = args;
     const options = { schema, upgrade, short, delimiter: args['no-delimiter'] !== true };
     const read = async (): Promise<Plan> =>
-      requirePossible(planToBuild(plan(await loadProfileFromArguments(args, io))), '--design');
+      requirePossible(planToBuild(plan(await loadProfileFromArguments(args, io), { trials: false })), '--design');
     // Reports the design's problems and remarks as messages, because nobody sees the comments of a script that is piped
     // into a client. `printed` is the plan that the script implements, and `judged` the one whose findings apply.
     const judge = (planned: Plan, render: (chosen: DdlOptions) => string): Verdict => {
