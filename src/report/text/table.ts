@@ -81,18 +81,20 @@ function draw(rows: readonly (readonly Words[])[], columns: readonly FittedColum
   });
   // The width of a cell that spans all columns. cli-table3 counts each gap between them as one character.
   const spanWidth = sum(columns.map(({ width }) => width)) + columns.length - 1;
+  // Each line is a row of its own, because cli-table3 takes cubic time in the number of lines of a cell.
   for (const row of rows) {
     if (row.length > 1) {
-      const vAlign = isTitled && row === rows[0] ? 'bottom' : 'top';
-      drawing.push(
-        columns.map(({ width }, index) => ({ content: linesOf(row[index] ?? [], width).join('\n'), vAlign })),
-      );
+      const cells = columns.map(({ width }, index) => linesOf(row[index] ?? [], width));
+      const height = Math.max(...cells.map(({ length }) => length));
+      const isAtBottom = isTitled && row === rows[0];
+      for (let at = 0; at < height; at++)
+        drawing.push(cells.map((lines) => lines.at(isAtBottom ? at - height : at) ?? ''));
       continue;
     }
     const [words = []] = row;
     const inset = measureWords(words) > spanWidth ? hangingIndent : '';
-    const content = linesOf(words, spanWidth - inset.length).join(`\n${inset}`);
-    drawing.push([{ content, colSpan: columns.length, hAlign: 'left' }]);
+    for (const [at, line] of linesOf(words, spanWidth - inset.length).entries())
+      drawing.push([{ content: at === 0 ? line : inset + line, colSpan: columns.length, hAlign: 'left' }]);
   }
   return drawing.toString().split('\n');
 }
