@@ -30,8 +30,9 @@ function listSystems(role: Role): Options {
   const named = [...listNames(role)].map(([id, system]) => [id, labelSystem(id, system)] as const);
   // A remark in brackets is kept only where it tells two systems apart.
   const shorten = (name: string): string => name.replace(/ \(.*\)$/, '');
+  const shortNames = named.map(([, name]) => shorten(name));
   const isAmbiguous = (name: string): boolean =>
-    named.filter(([, other]) => shorten(other) === shorten(name)).length > 1;
+    shortNames.indexOf(shorten(name)) < shortNames.lastIndexOf(shorten(name));
   const options = named.map(([id, name]) => [id, isAmbiguous(name) ? name : shorten(name)] as const);
   return new Map(options.toSorted(([, one], [, other]) => one.localeCompare(other, 'en')));
 }

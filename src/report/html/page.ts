@@ -5,7 +5,7 @@ import { acceptedSection } from '../sections/accepted.ts';
 import { budgetsSection } from '../sections/budgets.ts';
 import { findingBlock } from '../sections/findings.ts';
 import { omitUndefined } from '../template.ts';
-import { renderMarkdown } from '../note/design-note.ts';
+import { renderNote } from '../note/design-note.ts';
 import { sectionHtml } from './blocks.ts';
 import { titlePage } from './heading.ts';
 import { Html, html, renderHtmlFile, scriptData } from './markup.ts';
@@ -41,7 +41,8 @@ export interface PageOptions {
  * the user changes an input. The page must make no network requests.
  */
 export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOptions): string {
-  const content = renderRegions(plan, answerOf(plan, gate));
+  const answer = answerOf(plan, gate);
+  const content = renderRegions(plan, answer);
   const staticSections = omitUndefined([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
   const usesConfigFiles = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
   const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
@@ -130,7 +131,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
     </div>
     <div id="status" class="unseen" role="status"></div>
     <script type="application/json" id="profile">
-      ${scriptData({ ...buildEmbeddedData(plan), markdown: renderMarkdown(plan, gate) })}
+      ${scriptData({ ...buildEmbeddedData(plan), markdown: renderNote(plan, answer, gate) })}
     </script>
     ${new Html(`<script>${asset.script}</script>\n${asset.notices}`)}`;
   return renderHtmlFile(head, body);

@@ -25,8 +25,16 @@ export interface MarkdownOptions {
  * Renders a plan as a design note in GitHub-flavoured Markdown: the summary, and then the sections that the summary
  * omits. Ends with a line break.
  */
-export function renderMarkdown(plan: Plan, gate?: Gate, { full = false }: MarkdownOptions = {}): string {
-  const answer = answerOf(plan, gate);
+export const renderMarkdown = (plan: Plan, gate?: Gate, options?: MarkdownOptions): string =>
+  renderNote(plan, answerOf(plan, gate), gate, options);
+
+/** Like `renderMarkdown`, for a caller that already has the summary. */
+export function renderNote(
+  plan: Plan,
+  answer: FullAnswer,
+  gate?: Gate,
+  { full = false }: MarkdownOptions = {},
+): string {
   const subjects = listSubjects(plan);
   const flags = new FlagCollector(answer.plan);
   const blocks = [
