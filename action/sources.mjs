@@ -28,6 +28,7 @@ export const buildPackages = [
   'esbuild',
   'fzstd',
   'jstat',
+  'mathjs',
   'yargs',
 ];
 

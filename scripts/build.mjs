@@ -11,8 +11,8 @@ import { onDemand, onDemandBundles } from './build/on-demand.mjs';
 import { runStep } from './build/step.mjs';
 import './generate.mjs';
 
-/** @type {{ peerDependencies: Record<string, string> }} */
-const { peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
+/** @type {Record<'dependencies' | 'peerDependencies', Record<string, string>>} */
+const { dependencies, peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 
 /** @type {import('esbuild').BuildOptions} */
 const sharedOptions = { bundle: true, splitting: true, format: 'esm', platform: 'node', target: 'node20' };
@@ -58,12 +58,14 @@ function listEmbeddedFiles(asset) {
 await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => {
   rmSync('dist', { recursive: true, force: true });
 
-  await build({
+  const library = await build({
     ...sharedOptions,
+    metafile: true,
     entryPoints: ['src/index.ts'],
     outdir: 'dist',
     chunkNames: 'chunks/[name]-[hash]',
-    packages: 'external',
+    // This leaves mathjs to be bundled. Loading its hundreds of files would take longer than importing all the rest.
+    external: Object.keys({ ...dependencies, ...peerDependencies }),
   });
 
   const bundles = await Promise.all([
@@ -80,7 +82,7 @@ await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => 
   for (const { metafile } of bundles) escapeOutputs(metafile);
 
   const embedded = ['grammar', 'page'].flatMap(listEmbeddedFiles);
-  const bundled = bundles.flatMap(({ metafile }) => listBundledFiles(metafile));
+  const bundled = [library, ...bundles].flatMap(({ metafile }) => listBundledFiles(metafile));
   writeFileSync('dist/THIRD-PARTY-NOTICES.txt', renderNotices([...bundled, ...embedded]));
 
   for (const name of ['profile', 'plan']) {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -38,5 +39,7 @@ test('importing the library does not load mathjs, which only budgets need', asyn
   for (const module of loaded)
     for (const { kind, path } of modules[module]?.imports ?? []) if (kind !== 'dynamic-import') loaded.add(path);
   expect(loaded).toContain('valibot');
-  expect([...loaded].filter((path) => path.startsWith('mathjs'))).toEqual([]);
+  const withMathjs = Object.keys(modules).filter((path) => readFileSync(path, 'utf8').includes('node_modules/mathjs/'));
+  expect(withMathjs).not.toEqual([]);
+  expect(withMathjs.filter((path) => loaded.has(path))).toEqual([]);
 });
