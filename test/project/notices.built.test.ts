@@ -10,7 +10,7 @@ test.each([
   ['the CLI', 'yargs/LICENSE'],
   ['the CLI', 'mathjs/LICENSE'],
   ['the CLI', 'mathjs/NOTICE'],
-  ['a dependency of a dependency', 'typed-function/LICENSE.md'],
+  ['a dependency of a dependency', 'typed-function/LICENSE'],
   ['the HTML page', 'quickselect/LICENSE'],
   ['the HCL grammar', '@tree-sitter-grammars/tree-sitter-hcl/LICENSE'],
 ])('the notices cover %s: %s', (_part, file) => {

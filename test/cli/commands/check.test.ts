@@ -36,6 +36,30 @@ it('uses the singular for one profile in the github format', async () => {
   expect(stdout).toContain('1 profile checked: 1 pass');
 });
 
+describe('the note on an ignored input', () => {
+  const ignored = `${fine}consumer: {commitInterval: 5 s}\n`;
+
+  it.each(['json', 'sarif'])('is in %s', async (format) => {
+    const { stdout } = await check(folderWith({ 'a.yaml': ignored }), 'a.yaml', '--format', format);
+    expect(stdout).toContain('inputs.not-used');
+  });
+
+  it('is counted in CSV', async () => {
+    const cwd = folderWith({ 'fine.yaml': fine, 'ignored.yaml': ignored });
+    const [heads = [], ...rows] = (await check(cwd, '.', '--format', 'csv')).stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.split(','));
+    const [without, withNote] = rows.map((row) => Number(row[heads.indexOf('findings.info')]));
+    expect(withNote).toBe((without ?? 0) + 1);
+  });
+
+  it('can be accepted in a format that lists no notes', async () => {
+    const cwd = folderWith({ 'a.yaml': `${ignored}accept: [{rule: inputs.not-used, reason: kept for later}]\n` });
+    expect((await check(cwd, 'a.yaml', '--format', 'markdown')).stdout).toContain('kept for later');
+  });
+});
+
 it('fits each profile on one line of 80 columns, even with two budgets', async () => {
   const cwd = folderWith({
     'services/orders.yaml': 'extends: payments-ledger\n',

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Sampling } from '../../../src/model/explore/ranges.ts';
-import { withUncertainty } from '../../../src/model/explore/uncertainty.ts';
+import { withHeadlineRanges, withUncertainty } from '../../../src/model/explore/uncertainty.ts';
+import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { renderJson } from '../../../src/report/plan/json.ts';
 import { ranged } from './ranged-profile.ts';
 import { byEffort } from '../../effort.ts';
@@ -14,6 +15,17 @@ const uncertaintyOf = (profile: ReturnType<typeof ranged>, sampling: Partial<Sam
 
 /** For tests that need no precise quantile or share. */
 const rough = { samples: byEffort(500, 10_000) };
+
+it('sampling only what a report prints gives the same report as sampling everything', () => {
+  const planned = plan(ranged({ 'workload.throughput': '100..9000/s', 'inbox.window': '2d..9d' }));
+  const sampling = { samples: 200, seed: 1 };
+  const all = withUncertainty(planned, sampling);
+  expect(all.uncertainty?.findings).not.toEqual([]);
+  for (const full of [false, true])
+    expect(renderMarkdown(withHeadlineRanges(planned, sampling, full), undefined, { full })).toBe(
+      renderMarkdown(all, undefined, { full }),
+    );
+});
 
 describe('a plan without ranges', () => {
   it('is returned as it is', () => {

@@ -82,6 +82,17 @@ describe('a derived input', () => {
   });
 });
 
+it('a scenario reports an overload that the first one did not have, although two rules share the load', () => {
+  const profile = loadProfile({ preset: 'sqs-fifo-to-dynamodb' }, presetSources);
+  const scenarioAt = prepareScenarios(profile, ['workload.throughput'], selectedSheetFor);
+  const found = [100, 50_000].map((rate) =>
+    scenarioAt(rate)
+      .findings()
+      .some(({ rule }) => rule === 'store.near-capacity'),
+  );
+  expect(found).toEqual([false, true]);
+});
+
 describe('an evaluator for a subset of the metrics', () => {
   it.each(profiles)('of the preset $name gives the same values as the full evaluation', ({ profile }) => {
     const paths = ['inbox.window', 'workload.throughput'];
