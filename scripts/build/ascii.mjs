@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
 /**
- * Escapes the characters beyond ASCII that esbuild leaves in regular expressions. With only one of them, Node.js keeps a
- * whole file at two bytes per character. A tagged template would change, so use `String.raw` with such characters only
- * for a pattern.
+ * Escapes the characters beyond ASCII that esbuild leaves in regular expressions. With only one of them, Node.js keeps
+ * a whole file at two bytes per character. A tagged template would change, so use `String.raw` with such characters
+ * only for a pattern.
  * @param {import('esbuild').Metafile} metafile
  */
 export function escapeOutputs({ outputs }) {

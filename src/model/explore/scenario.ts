@@ -101,8 +101,8 @@ export class Scenario extends Variation {
 
   /**
    * Runs each rule once and records what it reads. A rule that reads a varied value is returned, to be run for every
-   * sample with this choice of designs. Any other rule is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as
-   * long.
+   * sample with this choice of designs. Any other rule is replaced with its finding, if any. Running every rule for
+   * every sample takes 1.7 times as long.
    */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
     const variedIds = findDependents(this.figures, this.changingInputs);

@@ -137,7 +137,7 @@ export function compareDesigns(stated: Plan): DesignComparison {
   return comparison;
 }
 
-/** Each output of a plan has the comparison, and the HTML report has it twice. */
+/** Each output of a plan has the comparison, and one run can write several. */
 const comparisons = new WeakMap<Plan, DesignComparison>();
 
 function buildComparison(stated: Plan): DesignComparison {

@@ -65,7 +65,8 @@ const mostFlipPoints = 8;
 
 /**
  * Computes the metrics, the recommendation and the findings of a profile. The same profile gives the same plan.
- * `recommendation.flipPoints`, `cost.services` and the outcomes under `missing` are computed when they are first read.
+ * `designs`, `corrected`, `provisioning`, `onQueue`, `recommendation.flipPoints`, `cost.services` and the outcomes
+ * under `missing` are computed when they are first read.
  */
 export const plan = (stated: Profile, options?: PlanOptions): Plan => describePlan(stated, configure(stated), options);
 
