@@ -1,4 +1,4 @@
 import './build.mjs';
 import { runTypeScript } from './run-typescript.mjs';
 
-await runTypeScript('scripts/bench/main.ts');
+await runTypeScript('scripts/bench/speed/main.ts');
