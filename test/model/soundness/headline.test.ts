@@ -66,7 +66,7 @@ test.each(Array.from({ length: byEffort(4, 150) }, (_, index) => firstSeed + ind
     const print = (id: HeadlineId, of = planned): string => plainText(printBesideLabel(readHeadline(of)[id]));
     for (const [id, label] of [
       ['size', 'size'],
-      ['cost', 'cost per month'],
+      ['bill', 'monthly bill'],
     ] as const) {
       if (print(id) === '–') continue;
       compare('explain', (await run(`explain ${id} a.yaml`)).split('\n')[0], print(id));
