@@ -67,6 +67,7 @@ const helpTexts: ReadonlyMap<string, Partial<Pick<Flag, 'describe' | 'brief' | '
     source: { brief: 'The broker: kafka, sqs, rabbitmq, webhook and others' },
     database: { brief: 'The database that the handler writes to' },
     effect: { brief: 'update, insert, upsert, call, publish or insert,call', example: 'update' },
+    'resend-delay': { brief: 'How late a producer can publish an event again' },
     peak: { example: '3x' },
     design: { example: 'inbox-table' },
     library: { describe: `Review the table of a library: ${libraries.map(({ id }) => id).join(', ')}.` },

@@ -12,8 +12,8 @@ import { migratePath } from './migration.ts';
 
 export interface ShortNameRecord {
   readonly path: InputPath;
-  /** Its heading in the help and in the input reference. */
-  readonly group: 'Core inputs' | 'Service' | 'Broker and consumer' | 'Late duplicates' | 'Dedup store' | 'Cost';
+  /** Its heading in the help. */
+  readonly group: 'Inputs that decide the design' | 'Duplicate volume' | 'Broker and consumer' | 'Dedup store' | 'Cost';
   readonly alias?: string;
   /** The input that it sets instead if the source is a log. */
   readonly onLog?: InputPath;
@@ -23,43 +23,55 @@ export interface ShortNameRecord {
 
 /** Each name is a flag, a top-level key of a profile and a key of `--set`. Never remove one. */
 export const shortNameRecords = {
-  throughput: { path: 'workload.throughput', group: 'Core inputs' },
-  'commit-interval': {
-    path: 'consumer.commitInterval',
-    group: 'Core inputs',
-    note: 'Time between offset commits; 0 commits after each fetch.',
-  },
-  'rebalance-rate': { path: 'consumer.rebalanceRate', group: 'Core inputs' },
-  'retry-rate': { path: 'producer.retryRate', group: 'Core inputs' },
-  'row-size': { path: 'inbox.rowSize', group: 'Core inputs' },
-  window: {
-    path: 'inbox.window',
-    group: 'Core inputs',
-    note: 'How long the dedup store retains a key, or forever. If it is not set, the planner chooses it.',
-  },
   source: {
     path: 'source.system',
-    group: 'Service',
+    group: 'Inputs that decide the design',
     note: 'The broker that delivers the messages, such as kafka, sqs, rabbitmq, pubsub or webhook, or just log or queue. `dedup-planner systems` lists the names.',
   },
   database: {
     path: 'effect.system',
-    group: 'Service',
+    group: 'Inputs that decide the design',
     note: 'The database that the consumer writes to, or the service that it calls, such as stripe. A database is also the default dedup store.',
   },
+  throughput: { path: 'workload.throughput', group: 'Inputs that decide the design' },
   effect: {
     path: 'effect.kind',
-    group: 'Service',
+    group: 'Inputs that decide the design',
     note: 'What the handler does: update (not idempotent), insert, upsert, versioned, call or publish. List a write and a call or publish in their order, as in insert,call. none is a producer alone.',
   },
-  impact: { path: 'effect.harm', group: 'Service' },
+  impact: { path: 'effect.harm', group: 'Inputs that decide the design' },
+  'resend-delay': { path: 'producer.upstreamHorizon', group: 'Inputs that decide the design' },
+  replay: { path: 'horizons.replay', group: 'Inputs that decide the design' },
+  redrive: { path: 'horizons.deadLetter', group: 'Inputs that decide the design' },
+  'stable-event-time': {
+    path: 'producer.stableEventTime',
+    group: 'Inputs that decide the design',
+    note: 'Every resend has the same event time as the original. Only then can the planner recommend time partitions.',
+  },
+  'provider-window': {
+    path: 'effect.idempotencyKeyWindow',
+    group: 'Inputs that decide the design',
+    note: 'How long the service that you call retains an idempotency key, or none.',
+  },
+  window: {
+    path: 'inbox.window',
+    group: 'Inputs that decide the design',
+    note: 'How long the dedup store retains a key, or forever. If it is not set, the planner chooses it.',
+  },
+  design: { path: 'design', group: 'Inputs that decide the design' },
+  'commit-interval': {
+    path: 'consumer.commitInterval',
+    group: 'Duplicate volume',
+    note: 'Time between offset commits; 0 commits after each fetch.',
+  },
+  'rebalance-rate': { path: 'consumer.rebalanceRate', group: 'Duplicate volume' },
+  'retry-rate': { path: 'producer.retryRate', group: 'Duplicate volume' },
+  'crash-rate': { path: 'consumer.crashRate', group: 'Duplicate volume' },
   peak: {
     path: 'workload.peakFactor',
-    group: 'Service',
+    group: 'Broker and consumer',
     note: 'Peak throughput, as a multiple of the mean or as a rate such as 6000/s.',
   },
-  design: { path: 'design', group: 'Service' },
-  library: { path: 'library', group: 'Service' },
   partitions: { path: 'source.partitions', group: 'Broker and consumer' },
   instances: { path: 'consumer.instances', group: 'Broker and consumer' },
   'processing-time': { path: 'consumer.workTime', group: 'Broker and consumer', alias: 'work-time' },
@@ -71,29 +83,17 @@ export const shortNameRecords = {
   },
   'ack-timeout': { path: 'source.lease', group: 'Broker and consumer', alias: 'visibility-timeout' },
   'max-deliveries': { path: 'source.deliveries', group: 'Broker and consumer' },
-  'crash-rate': { path: 'consumer.crashRate', group: 'Broker and consumer' },
   'source-retention': { path: 'source.retention', group: 'Broker and consumer' },
   'message-size': { path: 'source.messageSize', group: 'Broker and consumer' },
-  'resend-delay': { path: 'producer.upstreamHorizon', group: 'Late duplicates' },
-  'resend-window': { path: 'inbox.shortWindow.length', group: 'Late duplicates' },
-  'stable-event-time': {
-    path: 'producer.stableEventTime',
-    group: 'Late duplicates',
-    note: 'Every resend has the same event time as the original. Only then can the planner recommend time partitions.',
-  },
-  replay: { path: 'horizons.replay', group: 'Late duplicates' },
-  redrive: { path: 'horizons.deadLetter', group: 'Late duplicates' },
-  outage: { path: 'horizons.outage', group: 'Late duplicates' },
-  'provider-window': {
-    path: 'effect.idempotencyKeyWindow',
-    group: 'Late duplicates',
-    note: 'How long the service that you call retains an idempotency key, or none.',
-  },
+  outage: { path: 'horizons.outage', group: 'Broker and consumer' },
+  'row-size': { path: 'inbox.rowSize', group: 'Dedup store' },
   store: { path: 'inbox.store', group: 'Dedup store' },
+  library: { path: 'library', group: 'Dedup store' },
   'key-type': { path: 'inbox.key.type', group: 'Dedup store' },
   'key-size': { path: 'inbox.key.length', group: 'Dedup store', alias: 'key-length' },
   'key-order': { path: 'inbox.key.order', group: 'Dedup store' },
   'response-size': { path: 'inbox.responseSize', group: 'Dedup store' },
+  'resend-window': { path: 'inbox.shortWindow.length', group: 'Dedup store' },
   'partition-interval': {
     path: 'inbox.retention.partition',
     group: 'Dedup store',

@@ -8,11 +8,6 @@ test('flags without a command run plan', async () => {
   expect(await run(flags)).toEqual({ ...(await run(`plan ${flags}`)), code: 0 });
 });
 
-test.each(['-h', '--help'])('plan %s starts with the six core inputs', async (flag) => {
-  const names = (await run(`plan ${flag}`)).stdout.match(/(?<=^ {2}--)[\w-]+/gm);
-  expect(names?.slice(0, 6).join(' ')).toBe('throughput commit-interval rebalance-rate retry-rate row-size window');
-});
-
 test.each(['', ' --effect nothing', ' --window 7 days', ' --window'])(
   'all unknown flags are reported in one run, with "%s"',
   async (more) => {

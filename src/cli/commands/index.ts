@@ -3,14 +3,7 @@ import type { Command } from '../command.ts';
 import type { ExitCode } from '../verdict.ts';
 
 /** The headings of the command list, in order. */
-export const commandGroups = [
-  'Plan',
-  'Collect inputs',
-  'Explore',
-  'Implement and test',
-  'Check in CI',
-  'Reference',
-] as const;
+export const commandGroups = ['Main commands', 'Collect inputs', 'Explore and test', 'Reference'] as const;
 
 /** A command's entry in the top-level help. Its flags and implementation are imported on demand by `load`. */
 export interface CommandEntry {
@@ -28,7 +21,7 @@ export interface CommandEntry {
 export const commands = {
   plan: {
     line: 'plan [PROFILE]',
-    group: 'Plan',
+    group: 'Main commands',
     summary: 'Recommend and size a dedup design for a workload',
     exitCodes: { 1: 'A budget failed, or a finding reached the --fail-on level' },
     // Imported statically, because `plan` is the most common command and this saves loading another file.
@@ -36,13 +29,43 @@ export const commands = {
   },
   presets: {
     line: 'presets [show] [NAME]',
-    group: 'Plan',
+    group: 'Main commands',
     summary: 'List the built-in profiles, or print one',
     load: async () => (await import('./presets.ts')).presets,
   },
+  explain: {
+    line: 'explain [FIGURE] [PROFILE]',
+    group: 'Main commands',
+    summary: 'Show how a metric is computed, or search inputs and metrics',
+    load: async () => (await import('./explain.ts')).explain,
+  },
+  observe: {
+    line: 'observe [LOG..]',
+    group: 'Main commands',
+    summary: 'Measure the duplicate rate and delay in an event log',
+    exitCodes: {
+      1: 'A finding reached the --fail-on level',
+      3: 'A driver is missing, the query failed, or the output could not be written',
+      130: 'Cancelled by a signal',
+    },
+    load: async () => (await import('./observe/observe.ts')).observe,
+  },
+  check: {
+    line: 'check [PROFILE..]',
+    group: 'Main commands',
+    summary: 'Fail a CI job on an unsafe, over-budget or less safe profile',
+    exitCodes: { 1: 'A profile is unsafe, over budget or less safe than its baseline' },
+    load: async () => (await import('./check/check.ts')).check,
+  },
+  ddl: {
+    line: 'ddl [PROFILE]',
+    group: 'Main commands',
+    summary: 'Print the schema and statements of a design',
+    load: async () => (await import('./ddl/ddl.ts')).ddl,
+  },
   init: {
     line: 'init [FILE]',
-    group: 'Plan',
+    group: 'Collect inputs',
     summary: 'Answer a few questions to get a profile and its plan',
     exitCodes: { 130: 'Cancelled; no profile was written' },
     load: async () => (await import('./init/init.ts')).init,
@@ -54,61 +77,6 @@ export const commands = {
     exitCodes: { 1: 'A finding reached the --fail-on level' },
     load: async () => (await import('./settings.ts')).settings,
   },
-  observe: {
-    line: 'observe [LOG..]',
-    group: 'Collect inputs',
-    summary: 'Measure the duplicate rate and delay in an event log',
-    exitCodes: {
-      1: 'A finding reached the --fail-on level',
-      3: 'A driver is missing, the query failed, or the output could not be written',
-      130: 'Cancelled by a signal',
-    },
-    load: async () => (await import('./observe/observe.ts')).observe,
-  },
-  check: {
-    line: 'check [PROFILE..]',
-    group: 'Check in CI',
-    summary: 'Check many profiles against budgets and rules',
-    exitCodes: { 1: 'A profile is unsafe, over budget or less safe than its baseline' },
-    load: async () => (await import('./check/check.ts')).check,
-  },
-  diff: {
-    line: 'diff [BASE] [HEAD]',
-    group: 'Check in CI',
-    summary: 'Compare two profiles, saved plans or directories',
-    load: async () => (await import('./diff/diff.ts')).diff,
-  },
-  explain: {
-    line: 'explain [FIGURE] [PROFILE]',
-    group: 'Explore',
-    summary: 'Show how a metric is computed, or search inputs and metrics',
-    load: async () => (await import('./explain.ts')).explain,
-  },
-  solve: {
-    line: 'solve [INPUT] [PROFILE]',
-    group: 'Explore',
-    summary: 'Find the values of an input that satisfy a condition',
-    exitCodes: { 1: 'No value satisfies the condition' },
-    load: async () => (await import('./solve.ts')).solve,
-  },
-  sweep: {
-    line: 'sweep [PROFILE]',
-    group: 'Explore',
-    summary: 'Tabulate or chart metrics while one or two inputs vary',
-    load: async () => (await import('./sweep/sweep.ts')).sweep,
-  },
-  sensitivity: {
-    line: 'sensitivity [PROFILE]',
-    group: 'Explore',
-    summary: 'Rank uncertain inputs by their effect on the results',
-    load: async () => (await import('./sensitivity.ts')).sensitivity,
-  },
-  ddl: {
-    line: 'ddl [PROFILE]',
-    group: 'Implement and test',
-    summary: 'Print the schema and statements of a design',
-    load: async () => (await import('./ddl/ddl.ts')).ddl,
-  },
   measure: {
     line: 'measure [PROFILE]',
     group: 'Collect inputs',
@@ -119,9 +87,34 @@ export const commands = {
     },
     load: async () => (await import('./measure.ts')).measure,
   },
+  solve: {
+    line: 'solve [INPUT] [PROFILE]',
+    group: 'Explore and test',
+    summary: 'Find the values of an input that satisfy a condition',
+    exitCodes: { 1: 'No value satisfies the condition' },
+    load: async () => (await import('./solve.ts')).solve,
+  },
+  sweep: {
+    line: 'sweep [PROFILE]',
+    group: 'Explore and test',
+    summary: 'Tabulate or chart metrics while one or two inputs vary',
+    load: async () => (await import('./sweep/sweep.ts')).sweep,
+  },
+  sensitivity: {
+    line: 'sensitivity [PROFILE]',
+    group: 'Explore and test',
+    summary: 'Rank uncertain inputs by their effect on the results',
+    load: async () => (await import('./sensitivity.ts')).sensitivity,
+  },
+  diff: {
+    line: 'diff [BASE] [HEAD]',
+    group: 'Explore and test',
+    summary: 'Compare two profiles, saved plans or directories',
+    load: async () => (await import('./diff/diff.ts')).diff,
+  },
   drill: {
     line: 'drill [PROFILE]',
-    group: 'Implement and test',
+    group: 'Explore and test',
     summary: 'Crash test consumers and count duplicate and lost messages',
     exitCodes: {
       1: 'A message was lost or applied twice',

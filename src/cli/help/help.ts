@@ -27,12 +27,16 @@ const environment: readonly Row[] = [
 ];
 
 export const firstExamples: Command['examples'] = [
-  ['init', 'Answer a few questions and get a plan'],
   ['plan --source sqs --database postgres --throughput 50/s', 'Plan from flags'],
   ['plan --preset payments-ledger', 'Plan the worked example'],
   ['plan --preset rabbitmq-to-postgres --throughput 300/s', 'Start from a preset and set your own rate'],
+  ['init', 'Answer a few questions and get a plan'],
   ['explain backlog', 'Find a profile key or metric by keyword'],
 ];
+
+/** The name and summary of each command under a heading. */
+export const listCommands = (heading: CommandEntry['group']): readonly Row[] =>
+  Object.entries(commands).flatMap(([name, { group, summary }]): Row[] => (group === heading ? [[name, summary]] : []));
 
 /** Renders the help of the whole tool: commands grouped by task. */
 export function renderOverview(sink: OutputStream): string {
@@ -41,14 +45,13 @@ export function renderOverview(sink: OutputStream): string {
   return joinSections([
     wrap('Usage: dedup-planner COMMAND [OPTIONS]', width, 0),
     wrap('Choose and size a message deduplication design.', width, 0),
-    ...commandGroups.map((heading) => {
-      const members = Object.entries(commands).filter(([, { group }]) => group === heading);
-      return renderList(
+    ...commandGroups.map((heading) =>
+      renderList(
         heading,
-        members.map(([name, { summary }]) => [name.padEnd(nameWidth), summary]),
+        listCommands(heading).map(([name, summary]) => [name.padEnd(nameWidth), summary]),
         width,
-      );
-    }),
+      ),
+    ),
     renderExamples(firstExamples, width),
     renderList('Options', [...helpFlags, ['-v, -V, --version', 'Show the version']], width),
     renderList('Environment', environment, width),

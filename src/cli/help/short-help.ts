@@ -1,15 +1,22 @@
 import { wrap } from '../../report/text/wrap.ts';
 import type { Command, Flag } from '../command.ts';
 import { commandGroups, type CommandName, commands } from '../commands/index.ts';
-import { firstExamples, joinSections, measureWidth, renderExamples, renderList, spellFlag } from './help.ts';
+import {
+  firstExamples,
+  joinSections,
+  listCommands,
+  measureWidth,
+  renderExamples,
+  renderList,
+  spellFlag,
+} from './help.ts';
 import type { OutputStream } from '../io.ts';
-import { shortNames } from '../../profile/short-names.ts';
 
 /** The flags that a first run needs. A command that is not listed shows all of its flags. */
 export const commonFlags: Readonly<Partial<Record<CommandName, readonly string[]>>> = {
   plan: [
-    ...shortNames.filter(({ group }) => group === 'Core inputs').map(({ name }) => name),
-    ...'source database effect design cost set output full'.split(' '),
+    ...'source database throughput effect resend-delay window design'.split(' '),
+    ...'commit-interval rebalance-rate retry-rate row-size cost output full'.split(' '),
   ],
   settings: ['table', 'write', 'format', 'fail-on'],
   observe: ['key', 'time', 'window', 'where', 'write', 'format'],
@@ -27,17 +34,22 @@ export const commonFlags: Readonly<Partial<Record<CommandName, readonly string[]
 /** Renders `-h` for the whole tool. */
 export function renderShortOverview(sink: OutputStream): string {
   const width = measureWidth(sink);
-  const listNames = (heading: string): string[] =>
-    Object.entries(commands).flatMap(([name, { group }]) => (group === heading ? name : []));
+  const [main, ...others] = commandGroups;
   return joinSections([
     wrap('Usage: dedup-planner COMMAND [OPTIONS]', width, 0),
     wrap('Choose and size a message deduplication design.', width, 0),
+    renderList(main, listCommands(main), width),
     renderList(
-      'Commands',
-      commandGroups.map((heading) => [heading, listNames(heading).join(', ')]),
+      'Other commands',
+      others.map((heading) => [
+        heading,
+        listCommands(heading)
+          .map(([name]) => name)
+          .join(', '),
+      ]),
       width,
     ),
-    renderExamples(firstExamples.slice(0, 3), width),
+    renderExamples(firstExamples.slice(0, 2), width),
     wrap('More: dedup-planner COMMAND -h, or dedup-planner --help.', width, 0),
   ]);
 }

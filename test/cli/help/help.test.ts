@@ -20,6 +20,20 @@ test('-h names every command on one screen', async () => {
   expect(stdout.split(/[\s,]+/)).toEqual(expect.arrayContaining(Object.keys(commands)));
 });
 
+test.each(['-h', '--help'])('%s leads with the six main commands', async (flag) => {
+  const { stdout } = await runInMemory([flag]);
+  const first = stdout.split('\n\n').find((section) => /^.+:\n/.test(section));
+  expect(first?.match(/(?<=^ {2})\w+/gm)).toEqual(['plan', 'presets', 'explain', 'observe', 'check', 'ddl']);
+});
+
+test.each(['-h', '--help'])('plan %s leads with the inputs that decide a design', async (flag) => {
+  const { stdout } = await runInMemory(['plan', flag]);
+  const flags: readonly string[] = stdout.match(/(?<=^ {2}--)[\w-]+/gm) ?? [];
+  expect(flags.slice(0, flags.indexOf('commit-interval'))).toEqual(
+    expect.arrayContaining(['source', 'database', 'throughput', 'effect', 'resend-delay', 'window', 'design']),
+  );
+});
+
 test('without arguments, the help goes to standard error and the exit code is 2', async () => {
   const { code, stdout, stderr } = await runInMemory([]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: '' });
