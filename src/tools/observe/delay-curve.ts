@@ -175,6 +175,12 @@ export class DelayCurve {
     return { ...this.#total, high: Math.min(Math.max(this.#total.high, upperBound), this.#maxRate) };
   }
 
+  /** The longest delay in seconds, without duplicates that are known to be redeliveries. Null if there are no others. */
+  findLongestResend(): number | null {
+    const delays = this.#duplicates.filter(({ kind }) => kind !== 'redelivered').map(({ age }) => age.to);
+    return delays.length === 0 ? null : delays.reduce((one, other) => Math.max(one, other));
+  }
+
   /** The steps of the curve: each observed delay, ascending, with the rate of duplicates up to that delay (`until`). */
   listSteps(): readonly { readonly seconds: number; readonly until: number }[] {
     // Duplicates with the same delays have the same weight in every hour, so they are merged.

@@ -102,6 +102,12 @@ export const observeSchema = documentSchema(
       }),
     ),
     longestDelay: described(v.nullable(number), 'In seconds; null if there are no duplicates.'),
+    longestResendDelay: v.optional(
+      described(
+        v.nullable(number),
+        'The same without known redeliveries: a lower bound for the input resend-delay. Null if there are no other duplicates.',
+      ),
+    ),
     beyondLongestDelay: described(number, '95% upper bound on the rate of duplicates later than `longestDelay`.'),
     largestBurst: described(
       count,
@@ -146,12 +152,13 @@ export const observeSchema = documentSchema(
 );
 
 /**
- * The result of `observe`. The schema makes `setAside` and `findings` optional only because documents from earlier
- * releases lack them.
+ * The result of `observe`. The schema makes these fields optional only because documents from earlier releases lack
+ * them.
  */
 export type ObserveDocument = DocumentOf<typeof observeSchema> & {
   readonly setAside: readonly SetAside[];
   readonly findings: readonly ObserveFinding[];
+  readonly longestResendDelay: number | null;
 };
 export type SetAside = NonNullable<DocumentOf<typeof observeSchema>['setAside']>[number];
 export type ObserveFinding = NonNullable<DocumentOf<typeof observeSchema>['findings']>[number];

@@ -94,7 +94,7 @@ describe('60,000 keys over 30 d, of which 300 recur, with a 7 d window', () => {
     expect(await run(cwd, `${check} --count-repeats --write a.yaml`)).toMatchObject({ code: 1 });
     const profile = readFileSync(join(cwd, 'a.yaml'), 'utf8');
     expect(profile).toMatch(/retryRate: \S+\.\.0\.7\d+%\.\./);
-    expect(profile).toMatch(/producerRetry: 10 d/);
+    expect(profile).toMatch(/upstreamHorizon: 10 d/);
   });
 });
 

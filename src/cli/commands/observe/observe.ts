@@ -19,7 +19,8 @@ import { version } from '../../../version.ts';
 import { command } from '../../command.ts';
 import { readBoundedBytes, readBoundedStream } from '../../../files/bounded-bytes.ts';
 import { nameKey } from '../../../profile/input-names.ts';
-import { recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
+import { readStatedInputs } from '../../../profile/index.ts';
+import { profileSources, recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
 import type { Io } from '../../io.ts';
 import {
   readColumnFlags,
@@ -249,8 +250,9 @@ async function readSummaryText(file: string, io: Io): Promise<string> {
 function openProfileWriter(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
   const target = openOutput(file, io, { force: true, flag: '--write' });
   const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
+  const stated = readStatedInputs({ profile }, profileSources(io.cwd)).get('producer.upstreamHorizon')?.value;
   return (document) => {
-    const values = profileValues(document);
+    const values = profileValues(document, typeof stated === 'number' ? stated : undefined);
     // A new key is inserted at the top of its section, so writing the values in reverse preserves their order.
     target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
     // Repeats of a key are "set aside", and not counted as duplicates, if they look like scheduled jobs or outliers.

@@ -1,6 +1,7 @@
 import type { ObserveDocument } from '../document.ts';
 import { printCount } from '../../observe/notes.ts';
 import { hasRepeatedLines } from '../../observe/repeated-lines.ts';
+import { describeResendDelay } from '../resend-delay.ts';
 import { countRepeatsSetAside } from '../../observe/set-aside.ts';
 import { printQuantity, printSignificant, type Unit } from '../../../units/index.ts';
 import type { Block, Cell, TableColumn, Section, Table } from '../../../report/content.ts';
@@ -18,7 +19,7 @@ export interface ObserveSections {
   readonly setAside: readonly Section[];
   /** The duplicates that each dedup window catches and misses. */
   readonly window: Section;
-  /** Traffic and keys, bursts, and notes. */
+  /** The resend delay, traffic and keys, bursts, and notes. */
   readonly rest: readonly Section[];
 }
 
@@ -27,7 +28,7 @@ export function observeSections(document: ObserveDocument): ObserveSections {
     lead: [...findingSections(document), duplicatesSection(document)],
     setAside: setAsideSections(document),
     window: windowSection(document),
-    rest: [trafficSection(document), ...burstSections(document), notesSection(document)],
+    rest: [resendSection(document), trafficSection(document), ...burstSections(document), notesSection(document)],
   };
 }
 
@@ -141,6 +142,11 @@ function windowSection({
     ],
   };
 }
+
+const resendSection = (document: ObserveDocument): Section => ({
+  title: 'Resend delay',
+  blocks: [paragraph(describeResendDelay(document))],
+});
 
 const orderLabels = {
   ascending: 'ascending',
