@@ -1,12 +1,21 @@
 // Judges a change (`head`) that shortens the baseline's (`base`) window while a delay has no known limit.
-import type { Protection } from '../model/index.ts';
-import { isStated, joinWords } from '../model/inputs.ts';
+import { keepsKeysForever, type Protection } from '../model/index.ts';
+import { isStated, joinWords, quantity } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
 
-/** Only a stated window counts as shortened. A window that the planner chose is just derived from the known delays. */
-export const shortensWindow = (base: Protection, { profile, keptFor = Infinity }: Protection): boolean =>
-  keptFor < (base.keptFor ?? 0) && isStated(profile, 'inbox.window');
+const readStatedWindow = ({ profile }: Protection): number | undefined =>
+  isStated(profile, 'inbox.window') ? quantity(profile, 'inbox.window') : undefined;
+
+/**
+ * Only a stated window counts as shortened. A window that the planner chose is just derived from the known delays. Nor
+ * does a cleanup count that starts to enforce the window of the baseline, which is the fix for a table that only grows.
+ */
+export function shortensWindow(base: Protection, head: Protection): boolean {
+  const window = readStatedWindow(head);
+  const addsCleanup = keepsKeysForever(base.profile) && window === readStatedWindow(base);
+  return (head.keptFor ?? Infinity) < (base.keptFor ?? 0) && window !== undefined && !addsCleanup;
+}
 
 /**
  * A baseline whose design has no window, such as stored offsets, is compared by its guarantee instead.
