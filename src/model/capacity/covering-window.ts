@@ -1,6 +1,6 @@
 import { allDelays, findDelay } from '../delivery/delays.ts';
 import { findAssumedDelay } from '../delivery/oldest-messages.ts';
-import { hasUnknownResends, knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
+import { findOpenLengths, hasUnknownResends, knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { isStated } from '../inputs/profile.ts';
@@ -32,10 +32,15 @@ export function chooseWindow(context: DesignContext, delays = listBounded(contex
   return Math.max(...windows);
 }
 
-/** Returns the result of `chooseWindow` if every delay has a bound and the result is below the requested window. */
+/**
+ * Returns the result of `chooseWindow` if it is below the requested window. While a replay or redrive has no known
+ * limit, the result is at least the window that the planner would choose.
+ */
 export function chooseShorterWindow(context: DesignContext, isTight = false): number | undefined {
   const { profile, value } = context;
   if (knowsOnlyTimeout(profile, value)) return undefined;
-  const window = chooseWindow(context, listBounded(context), isTight);
+  const isOpen = Object.values(findOpenLengths(profile, value)).includes(Infinity);
+  const least = isOpen ? (value('window.default') ?? Infinity) : 0;
+  const window = Math.max(chooseWindow(context, listBounded(context), isTight), least);
   return (value('window.required') ?? 0) > 0 && window < (value('window.requested') ?? 0) ? window : undefined;
 }

@@ -2,6 +2,8 @@ import type { Lookup } from '../inputs/ids.ts';
 import { isStated, quantity, type Profile } from '../inputs/profile.ts';
 import type { UnknownDelay } from '../results/plan.ts';
 import { allDelays, inputDelays } from './delays.ts';
+import { isQueue } from './deliveries.ts';
+import { mayRedriveLate } from './oldest-messages.ts';
 import { redeliversWithoutEnd } from './redelivery.ts';
 import { assumesResendDelay } from './resends.ts';
 
@@ -19,6 +21,19 @@ export function listUnknownDelays(profile: Profile, value: Lookup<number | undef
     })
     .map(({ id, words, input }) => ({ id, label: words.plural, input }));
 }
+
+/**
+ * How long the source's own delays can be where the profile does not limit them, in seconds by the id of the delay. Of
+ * redeliveries without a limit only the first counts, because no window is failed for several timeouts in a row.
+ */
+export const findOpenLengths = (
+  profile: Profile,
+  value: Lookup<number | undefined>,
+): Readonly<Record<string, number>> => ({
+  deadLetter: mayRedriveLate(profile) ? (value('assumed.deadLetter') ?? Infinity) : 0,
+  [isQueue(profile) ? 'redelivery' : 'replay']:
+    value(isQueue(profile) ? 'horizon.redelivery' : 'horizon.replay') === undefined ? Infinity : 0,
+});
 
 /**
  * Whether the replay delay is only assumed. Unless the user states it, the plan uses the source's retention, or the

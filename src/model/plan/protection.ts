@@ -1,7 +1,6 @@
 import { inputDelays } from '../delivery/delays.ts';
-import { isQueue } from '../delivery/deliveries.ts';
 import { deadLettersExpired } from '../delivery/loss.ts';
-import { mayRedriveLate } from '../delivery/oldest-messages.ts';
+import { findOpenLengths } from '../delivery/unknown-delays.ts';
 import { letsThrough } from '../designs/coverage.ts';
 import { type Design, type DesignContext } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
@@ -92,16 +91,11 @@ function findSurvivedOutage({ profile, value }: DesignContext): number | undefin
   return deadLettersExpired(profile) ? Infinity : (value('retention.longestOutage') ?? Infinity);
 }
 
-/** Of redeliveries without a limit only the first counts, because no window is failed for several timeouts in a row. */
 function listOpenDelays(
   { profile, value }: DesignContext,
   requirements: readonly Requirement[],
 ): Protection['openDelays'] {
-  const longestById: Readonly<Record<string, number>> = {
-    deadLetter: mayRedriveLate(profile) ? (value('assumed.deadLetter') ?? Infinity) : 0,
-    [isQueue(profile) ? 'redelivery' : 'replay']:
-      value(isQueue(profile) ? 'horizon.redelivery' : 'horizon.replay') === undefined ? Infinity : 0,
-  };
+  const longestById = findOpenLengths(profile, value);
   return inputDelays.flatMap(({ id, label, input }) => {
     const { state, seconds = Infinity } = requirements.find((each) => each.id === `delay.${id}`) ?? {};
     return state === 'open' && (longestById[id] ?? 0) > seconds ? { label, input } : [];

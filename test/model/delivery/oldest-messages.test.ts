@@ -117,6 +117,17 @@ describe('SQS', () => {
   });
 });
 
+test('a full disk shortens no window below the chosen one while a redrive has no limit', () => {
+  const given = { source: 'pubsub', throughput: '20000/s', 'max-deliveries': '5', 'inbox.freeDisk': '100 GB' };
+  const listFixedInputs = (values: Given) =>
+    planOf({ ...given, ...values })
+      .findings.find(({ rule }) => rule === 'inbox.disk-fills-first')
+      ?.fix?.options.flat()
+      .map(({ input }) => input);
+  expect(listFixedInputs({})).toEqual(['inbox.freeDisk']);
+  expect(listFixedInputs({ redrive: '1 h' })).toContain('inbox.window');
+});
+
 test.each(['kafka', 'sqs', 'sqs-fifo', 'oban'])('a saving on %s shortens a window only to the chosen one', (source) => {
   const shorten = (values: Given) => chooseShorterWindow(contextOf(planOf({ source, ...values }).profile), true);
   expect([shorten({}), shorten({ window: '60 d' })]).toEqual([undefined, daysOf({ source }) * day]);
