@@ -30,7 +30,7 @@ const figures: readonly (readonly [id: HeadlineId, priority?: number])[] = [
 const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
   rows
     .flatMap(({ printed }) => printed?.results[id] ?? [])
-    .some((figure) => !isTrivialBound(figure) && (figure.value > 0 || id === 'size' || id === 'cost'));
+    .some((figure) => !isTrivialBound(figure) && (figure.value > 0 || id === 'size' || id === 'cost' || id === 'bill'));
 
 function printAddedCost(rows: readonly FleetRow[]): Cell {
   const known = rows.flatMap(({ printed }) => printed?.addedCost ?? []);
