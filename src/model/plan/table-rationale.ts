@@ -109,11 +109,10 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   const { profile } = context;
   const coversRetries = lacksIdempotentProducer(profile);
   return [
-    'The dedup table holds {narrowCheck.rows}.',
-    ...when(coversRetries, 'It retains every key for the {horizon.producerRetry} in which clients retry.'),
+    ...when(coversRetries, 'The dedup table retains every key for the {horizon.producerRetry} in which clients retry.'),
     ...when(
       resendsNothing(profile) === undefined,
-      'It covers the {producer.upstreamShare} of messages that upstream can resend for {horizon.upstream}.',
+      'The dedup table covers the {producer.upstreamShare} of messages that upstream can resend for {horizon.upstream}.',
     ),
   ];
 }
@@ -221,7 +220,7 @@ function explainInboxChoice(context: DesignContext, design: Design, method: Clea
   const isQueue = choice(profile, 'source.kind') === 'queue';
   if (method !== 'drop-partitions' && exceededSmallLimit(context) === undefined) {
     return [
-      `The workload is small, so ${storeOf(profile).medium === 'memory' ? 'a key per message' : 'one table'} is enough: {${listTerms(findKeyTable(design) ?? plainTable).bytes}}, with {inbox.insertsPerSecond} inserted.`,
+      `The workload is small, so ${storeOf(profile).medium === 'memory' ? 'a key per message' : 'one table'} is enough.`,
       ...when(isQueue, ruleOutOffsets(context)),
     ];
   }

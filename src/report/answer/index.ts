@@ -20,6 +20,7 @@ import {
   consumerOutboxTable,
   readHeadline,
 } from '../../model/index.ts';
+import { isOpen } from '../../model/inputs.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -95,7 +96,7 @@ function listCaveats(
   design: Design,
   depth: Depth,
   { inputs: limited, namesResendDelay, facts, omitted }: Conditions,
-): Pick<FullAnswer, 'parts' | 'conditions'> & Pick<Selection, 'omitted'> {
+): Pick<FullAnswer, 'parts' | 'conditions' | 'quotedLimits'> & Pick<Selection, 'omitted'> {
   // An assumption is dropped if "Safe if" has a limit on the same input. A decisive value of a preset stays, because
   // "Safe if" names the preset only for the resend delay.
   const isRepeated = ({ inputs }: ListedAssumption): boolean =>
@@ -121,6 +122,11 @@ function listCaveats(
       ),
     ]),
     conditions,
+    // The assumed effect says that the handler calls no service.
+    quotedLimits:
+      isOpen(fixed.profile, 'effect.kind') && mainAssumptions.some(({ inputs }) => inputs.includes('effect.kind'))
+        ? ['no-other-effect']
+        : [],
     omitted: [...omitted, ...printAssumptions(others, false)],
   };
 }
@@ -240,7 +246,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     rival,
     savingInput: saving?.change.input,
     conditions: caveats.conditions,
-    quotedLimits: conditions.quoted,
+    quotedLimits: [...conditions.quoted, ...caveats.quotedLimits],
     statedLimits: conditions.stated,
     omitted: { why: why.omitted, provision: provision.omitted, assumed: caveats.omitted },
     get assumptions() {

@@ -38,7 +38,8 @@ const listBuildable = (plan: Plan): readonly DesignVerdict[] =>
 export function reasonsSection(plan: Plan): Section | undefined {
   const isOwn = planToBuild(plan).selected.key !== plan.recommendation.key;
   const chosen = plan.decisions
-    .filter(({ kind }) => kind === 'chosen')
+    // The summary already gives the reason for the shards of the recommended design.
+    .filter(({ kind, input }) => kind === 'chosen' && (isOwn || input !== 'provision.shards'))
     .map(({ text, reason }) => `${isOwn ? 'For your design: ' : ''}${text} ${reason}`);
   // "Alternatives" follows this section, and gives the reason against each other design that could be built.
   const rejections = listBuildable(plan).flatMap(({ rejected }) => rejected ?? []);
