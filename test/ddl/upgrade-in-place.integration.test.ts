@@ -127,7 +127,7 @@ describe.each(servers)('ddl --upgrade from 0cf7ee7 on $name', (server) => {
       `'event-${index}', '${printTime(Date.now() - index * hour)}', 'payload', ${index < 3 ? 'NULL' : `'${now}'`}`;
     await session.run(`INSERT INTO outbox VALUES ${listRows(event)}`);
     await upgrade();
-    await session.connection.runScript(readSqlBlock('upgrade.md', 'Upgrade in place'));
+    await session.connection.runScript(readSqlBlock('../CHANGELOG.md', 'Tables of 0.1.0'));
     await session.execute('write event', { event_id: 'a-new-event', topic: 'orders', payload: 'payload' });
     const rows = await session.rows('claim events');
     expect(rows.map((row) => String(row['event_id']))).toEqual(['event-2', 'event-1', 'event-0', 'a-new-event']);

@@ -38,7 +38,7 @@ describe('a subscriber of all tables', () => {
     await publisher.query(`DROP SCHEMA ${schema} CASCADE; INSERT INTO orders VALUES (2)`);
     await expect.poll(countErrors, patience).toBeGreaterThan(0);
     expect(await countOrders()).toBe(0);
-    await subscriber.query(readSqlBlock('upgrade.md', 'Recovering a stopped subscriber'));
+    await subscriber.query(readSqlBlock('../CHANGELOG.md', 'Recovering a stopped subscriber'));
     await expect.poll(countOrders, patience).toBe(2);
   });
 });
