@@ -105,7 +105,7 @@ export const observeSchema = documentSchema(
     longestResendDelay: v.optional(
       described(
         v.nullable(number),
-        'The same without known redeliveries: a lower bound for the input resend-delay. Null if there are no other duplicates.',
+        'The same without known redeliveries: the least value to give the input resend-delay. Null if there are no other duplicates.',
       ),
     ),
     beyondLongestDelay: described(number, '95% upper bound on the rate of duplicates later than `longestDelay`.'),

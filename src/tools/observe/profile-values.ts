@@ -1,7 +1,6 @@
 import type { ObserveDocument } from './document.ts';
 import type { WrittenValue } from '../../profile/written-value.ts';
 import { printSignificant, type Unit } from '../../units/index.ts';
-import { constants } from '../../model/inputs.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
 import { findResendDelay } from './resend-delay.ts';
 import { observeCommentPrefix } from '../../profile/tree.ts';
@@ -11,9 +10,9 @@ const hoursPerDay = 24;
 /**
  * The profile inputs that `observe --write` saves, each with a comment that says which events it was counted from.
  * Inputs that an event log cannot show, such as the maximum replay delay, are not set.
- * @param statedResendDelay the `resend-delay` that the profile has, in seconds
+ * @param coveredDelay the latest resend that the profile already allows for, in seconds
  */
-export function profileValues(document: ObserveDocument, statedResendDelay?: number): readonly WrittenValue[] {
+export function profileValues(document: ObserveDocument, coveredDelay: number): readonly WrittenValue[] {
   const { events, from, to, duplicates, throughput, key } = document;
   const comment = `${observeCommentPrefix}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
   const printRange = (values: readonly number[], unit: Unit): string => {
@@ -29,18 +28,14 @@ export function profileValues(document: ObserveDocument, statedResendDelay?: num
   const retries = [share.low, share.likely, share.high].map((value) => Math.min(value * resendFraction, 1));
   const showsRetries = !hasRepeatedLines(document);
   const delay = findResendDelay(document) ?? 0;
-  const printedDelay = printSignificant(delay, 's', 3);
-  const assumedDelay = constants.assumedResendDelay.value;
   const order = key.order === 'interleaved' ? 'ascending' : key.order;
   const values: Readonly<Record<string, string | undefined>> = {
     'workload.throughput': printRange(estimateThroughputRange(document), 'msg/s'),
     'workload.peakFactor': printSignificant(throughput.peakFactor, '1', 3),
     'producer.retryRate': showsRetries ? printRange(retries, 'share') : undefined,
-    // No client retries for longer than the assumed resend delay, and an idempotent producer would not remove such
-    // duplicates.
-    'horizons.producerRetry': delay > 0 && delay <= assumedDelay ? printedDelay : undefined,
-    // The log gives only a lower bound, so it can lengthen the protection but never shorten it.
-    'producer.upstreamHorizon': delay > (statedResendDelay ?? assumedDelay) ? printedDelay : undefined,
+    // A log cannot tell a client's retry from a resend, which no idempotent producer removes. It also gives only a lower
+    // bound, so it can lengthen the protection but never shorten it.
+    'producer.upstreamHorizon': delay > coveredDelay ? printSignificant(delay, 's', 3) : undefined,
     'inbox.key.type': key.type,
     'inbox.key.length': key.type === 'text' ? String(Math.round(key.bytes)) : undefined,
     'inbox.key.order': order ?? undefined,

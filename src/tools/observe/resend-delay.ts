@@ -1,4 +1,5 @@
 import type { ObserveDocument } from './document.ts';
+import { constants } from '../../model/inputs.ts';
 import { printSignificant } from '../../units/index.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
 
@@ -11,6 +12,17 @@ export function findResendDelay(document: ObserveDocument): number | undefined {
   return delay === 0 || hasRepeatedLines(document) ? undefined : delay;
 }
 
+/**
+ * The latest resend that a profile allows for, in seconds: its `resend-delay`, or else the assumed one within its
+ * stated windows.
+ */
+export function findCoveredDelay(stated: ReadonlyMap<string, { readonly value: unknown }>): number {
+  const [delay, ...windows] = ['producer.upstreamHorizon', 'inbox.window', 'inbox.shortWindow.length']
+    .map((path) => stated.get(path)?.value)
+    .map((value) => (typeof value === 'number' ? value : undefined));
+  return delay ?? Math.min(constants.assumedResendDelay.value, ...windows.map((window) => window ?? Infinity));
+}
+
 /** What the log says about the input `resend-delay`. */
 export function describeResendDelay(document: ObserveDocument): string {
   const delay = findResendDelay(document);
@@ -19,7 +31,7 @@ export function describeResendDelay(document: ObserveDocument): string {
   const seen = printSignificant(delay, 's', 3);
   const evidence =
     document.duplicates.redelivered === null
-      ? `The latest duplicate came after ${seen}. Unless it was a redelivery, resend-delay is at least that long.`
-      : `The latest resend came after ${seen}, so resend-delay is at least that long.`;
-  return `${evidence} A log can miss a rare one, so also check the retry limits of your producers and their callers.`;
+      ? `Every duplicate came within ${seen}. Unless the latest was a redelivery, set resend-delay to at least that.`
+      : `Every resend came within ${seen}, so set resend-delay to at least that.`;
+  return `${evidence} A log can miss a rare later one, so also check the retry limits of your producers and their callers.`;
 }

@@ -166,5 +166,5 @@ test('reads a summary saved by the previous release and reports the same numbers
 test('does not write a retry delay when duplicates keep the original timestamp', async () => {
   const cwd = folderWith({ 'events.csv': 'k,t\na,1796292000\na,1796292000\nb,1796292060\n' });
   await run(cwd, 'events.csv', '--key', 'k', '--time', 't', '--write', 'service.yaml');
-  expect(readFileSync(join(cwd, 'service.yaml'), 'utf8')).not.toContain('producerRetry');
+  expect(readFileSync(join(cwd, 'service.yaml'), 'utf8')).not.toContain('upstreamHorizon');
 });

@@ -29,13 +29,13 @@ async function observe(log: string, ...flags: string[]): Promise<string> {
 
 test('the report gives the latest resend as a lower bound of resend-delay, and leaves redeliveries out', async () => {
   const log = writeLog(10 * minute);
-  expect(await observe(log, ...offsets)).toContain('The latest resend came after 10 min, so resend-delay is at least');
+  expect(await observe(log, ...offsets)).toContain('Every resend came within 10 min, so set resend-delay to at least');
   expect(JSON.parse(await observe(log, ...offsets, '--json'))).toMatchObject({ longestResendDelay: 600 });
 });
 
 test('without offsets, the report says that the latest duplicate may be a redelivery', async () => {
   expect(await observe(writeLog(10 * minute, 6 * hour))).toContain(
-    'The latest duplicate came after 6 h. Unless it was a redelivery, resend-delay is at least that long.',
+    'Every duplicate came within 6 h. Unless the latest was a redelivery, set resend-delay to at least that.',
   );
 });
 
@@ -72,5 +72,14 @@ test.each([
 ])('--write does not shorten %s', async (_, resend, profile, window) => {
   const { written, summary } = await planAfterWriting(resend, profile);
   expect(written).toContain(profile);
+  expect(written).not.toMatch(/producerRetry|upstreamHorizon/);
   expect(summary.window).toBeCloseTo(window);
 });
+
+test.each(['design: inbox-table\nwindow: 1h\nreplay: none\n', 'design: stored-offsets\nresend-window: 1h\n'])(
+  'after --write, a window that the log shows to be too short is unsafe: %j',
+  async (profile) => {
+    expect((await planAfterWriting(10 * minute, profile)).summary.safe).toBe(true);
+    expect((await planAfterWriting(5 * hour, profile)).summary.safe).toBe(false);
+  },
+);

@@ -10,6 +10,7 @@ import { findQueryWindow, estimateDuplicates } from '../../../tools/observe/esti
 import { profileValues } from '../../../tools/observe/profile-values.ts';
 import { summaryQuery } from '../../../tools/observe/query.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from '../../../tools/observe/repeated-lines.ts';
+import { findCoveredDelay, findResendDelay } from '../../../tools/observe/resend-delay.ts';
 import type { ObserveDocument } from '../../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
@@ -250,9 +251,9 @@ async function readSummaryText(file: string, io: Io): Promise<string> {
 function openProfileWriter(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
   const target = openOutput(file, io, { force: true, flag: '--write' });
   const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
-  const stated = readStatedInputs({ profile }, profileSources(io.cwd)).get('producer.upstreamHorizon')?.value;
+  const coveredDelay = findCoveredDelay(readStatedInputs({ profile }, profileSources(io.cwd)));
   return (document) => {
-    const values = profileValues(document, typeof stated === 'number' ? stated : undefined);
+    const values = profileValues(document, coveredDelay);
     // A new key is inserted at the top of its section, so writing the values in reverse preserves their order.
     target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
     // Repeats of a key are "set aside", and not counted as duplicates, if they look like scheduled jobs or outliers.
@@ -260,6 +261,8 @@ function openProfileWriter(file: string, io: Io): (document: ObserveDocument) =>
     return [
       `Updated ${profile.name}: ${values.map(({ path }) => nameKey(path)).join(', ')}.`,
       hasRepeatedLines(document) && `The retry rate and delay were not saved. ${repeatedLinesWarning}`,
+      (findResendDelay(document) ?? Infinity) <= coveredDelay &&
+        'resend-delay was not saved, because the profile already allows for a later resend than the log shows.',
       repeats > 0 &&
         `The saved values exclude ${printCount(repeats, 'set-aside repeat')}. To count repeats as duplicates, add --count-repeats.`,
     ].filter((line) => line !== false);
