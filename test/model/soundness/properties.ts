@@ -65,7 +65,8 @@ const listChosen = ({ decisions }: Plan) => decisions.filter(({ kind }) => kind 
 const nameOf = ({ selected }: Plan) => selected.design ?? '';
 
 const checkNoteLength = (note: string) => [
-  note.replaceAll(/### (?:Alternatives|Thresholds|Inputs).*?(?=### |$)/gs, '').length > 8000 && 'the note is too long',
+  note.replaceAll(/### (?:Other alternatives|Thresholds|Appendix).*?(?=### |$)/gs, '').length > 8000 &&
+    'the note is too long',
   note.length > 12_000 && 'its alternatives and inputs are too long',
 ];
 
