@@ -29,7 +29,7 @@ import {
   usesWindow,
 } from '../../model/index.ts';
 import { hasOneWindow, isOpen, isUserEntered, joinWords, sentenceCase } from '../../model/inputs.ts';
-import { printEstimate, printSignificant } from '../../units/index.ts';
+import { isSlowRate, printEstimate, printSignificant } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
 import { plainText } from '../content.ts';
 import { printExpense } from '../headline.ts';
@@ -67,6 +67,8 @@ const differences: Readonly<Record<Expense, (more: number, less: number) => read
 const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure, word?: string): readonly string[] =>
   (['size', load] as const)
     .filter((measure) => needsLess(one, other, measure))
+    // A few writes a minute are no saving to speak of.
+    .filter((measure) => measure !== 'writes' || !isSlowRate(readExpense(other, measure) - readExpense(one, measure)))
     .map((measure): readonly [string, string?] => {
       // The table has write units in place of writes, if the store bills by them.
       const units = (readUnits(other) ?? 0) - (readUnits(one) ?? Infinity);

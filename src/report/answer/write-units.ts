@@ -44,7 +44,7 @@ function describePrices({ plan: { cost, profile } }: ComparedDesign): string | u
   const hours = profile.pricing?.service.hoursPerMonth;
   const units =
     profile.pricing?.service.billing === 'provisioned'
-      ? `${printUnitPrice(writes)} per hour for each unit/s of the peak ÷ ${printEstimate(findBilledUtilization(profile), 'share')}`
+      ? `${printUnitPrice(writes)} per hour for each provisioned unit (the peak ÷ ${printEstimate(findBilledUtilization(profile), 'share')})`
       : `${printUnitPrice(writes)} per million units`;
   return `A month has ${hours} h, at ${units} and ${printUnitPrice(storage)} per GiB.`;
 }

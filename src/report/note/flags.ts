@@ -41,8 +41,9 @@ const joinRuns = (tokens: readonly Token[]): readonly Token[] =>
       : [...joined, token];
   }, []);
 
-const describeFlag = ({ path, words }: Flag): string =>
-  words === labelInput(path) ? `the ${lowerFirst(words)}` : lowerFirst(words);
+/** @param before the text that precedes the flag */
+const describeFlag = ({ path, words }: Flag, before: string): string =>
+  words === labelInput(path) && !before.endsWith('default ') ? `the ${lowerFirst(words)}` : lowerFirst(words);
 
 /** Takes the flags out of the texts of a note, and remembers them for its appendix. */
 export class FlagCollector {
@@ -67,7 +68,9 @@ export class FlagCollector {
     return tokens.flatMap((token, at): readonly Inline[] => {
       if (isFlags(token)) {
         for (const flag of token) this.#flags.set(flag.code, flag);
-        return isAside(at) ? [] : [isTrailing(at) ? '.' : joinWords(token.map(describeFlag))];
+        return isAside(at)
+          ? []
+          : [isTrailing(at) ? '.' : joinWords(token.map((flag) => describeFlag(flag, readWords(at - 1))))];
       }
       if (typeof token !== 'string') return [token];
       return [token.slice(isAside(at - 1) ? 1 : 0, isAside(at + 1) || isTrailing(at + 1) ? -2 : undefined)];
