@@ -101,9 +101,12 @@ describe('capacity', () => {
   });
 
   test('a shorter window is offered only if it covers every delay', () => {
-    const tight = { ...queue, 'inbox.freeDisk': '30 MB', 'producer.upstreamHorizon': 'none' };
-    // 3 min would not cover the assumed resend delay.
-    expect(listRemedies(planned({ ...queue, 'inbox.freeDisk': '30 MB' }).model)).toHaveLength(1);
+    const small = { ...queue, 'inbox.freeDisk': '30 MB' };
+    const [noResend, noRedrive] = [{ 'producer.upstreamHorizon': 'none' }, { 'horizons.deadLetter': 'none' }];
+    const tight = { ...small, ...noResend, ...noRedrive };
+    // 3 min would cover neither the assumed resend delay nor a redrive.
+    for (const stated of [noResend, noRedrive])
+      expect(listRemedies(planned({ ...small, ...stated }).model)).toHaveLength(1);
     expect(listRemedies(planned(tight).model)).toMatchObject([
       // The plain table comes closest: 600,000 rows of 100 B, plus 20%, rounded up.
       { input: 'inbox.freeDisk', value: 80e6 },
