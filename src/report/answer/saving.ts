@@ -29,8 +29,7 @@ export function describeSaving({ change, measure, result, rival, baseBill }: Lar
   if (change.input === 'cost.service') return ['Another billing mode (', flag, `) ${effect}`];
   if (change.input === 'inbox.messagesPerTransaction')
     return `Committing ${change.value} messages per transaction ${effect}`;
-  const late =
-    change.input === 'inbox.window' ? 'redrive, resend or outage delays a duplicate beyond' : 'resend comes after';
+  const late = change.input === 'inbox.window' ? 'redrive, resend or outage exceeds' : 'resend comes after';
   return [`If no ${late} ${printEstimate(Number(change.value), 's')}, `, flag, ` ${effect}`];
 }
 
