@@ -51,7 +51,8 @@ async function planAfterWriting(resend: number, profile: string) {
   await runInMemory(['observe', 'log.csv', ...columns, ...offsets, '--write', 'service.yaml'], { cwd });
   const flags = '--source kafka --database postgres --throughput 3000/s --samples 100 --json'.split(' ');
   const { stdout } = await runInMemory(['plan', 'service.yaml', ...flags], { cwd });
-  return { written: readFileSync(join(cwd, 'service.yaml'), 'utf8'), summary: JSON.parse(stdout).summary };
+  const { summary }: { summary: { safe: boolean; window: number } } = JSON.parse(stdout);
+  return { written: readFileSync(join(cwd, 'service.yaml'), 'utf8'), summary };
 }
 
 test.each([
