@@ -9,6 +9,7 @@ const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
   'ddl/{backup,hourly}': ['pg_dump'],
   'ddl/health/*': monitoring,
   'ddl/tools/*': ['flyway', 'psql', 'mysql', 'mariadb'],
+  'ddl/upgrade-atomic': ['psql'],
   'docs/adoption/procedures': ['flyway', 'kafkaTools', 'pg_dump', 'psql'],
   'examples/*': ['psql', 'kcat', 'javac', 'mvn'],
   'page/*': ['chromium-headless-shell'],

@@ -67,7 +67,7 @@ export const independent: readonly string[] = [
   // Of the files that create the fixed DynamoDB tables, only this one may be listed.
   'ddl/conformance/{row,servers,spelling}',
   'ddl/{claims,exactly-once,invalid-keys,lambda,libraries,online,queries,shapes,stated-indexes,transactions,two-effects}',
-  'ddl/{row-size,upgrade,upgrade-default,upgrade-design,upgrade-in-place,upgrade-interval,upgrade-key,upgrade-window}',
+  'ddl/{row-size,upgrade,upgrade-atomic,upgrade-default,upgrade-design,upgrade-in-place,upgrade-interval,upgrade-key,upgrade-window}',
   'ddl/{health,tools}/*',
   'ddl/kafka/operations',
   'docs/adoption/*',

@@ -19,8 +19,11 @@ import { layOutTable } from './table.ts';
 import { buildKeyChecks, buildLayoutCheck, buildNoTablesCheck } from './upgrade.ts';
 import { buildWindowCheck, statesWindow } from './upgrade-window.ts';
 
-const upgradeNotes = [
-  'This script adds what the tables of an earlier release lack, and keeps their rows. Run it so that it stops at the first error, and then deploy the new statements.',
+const describeUpgrade = ({ encloseUpgrade }: Dialect): readonly string[] => [
+  'This script adds what the tables of an earlier release lack, and keeps their rows. Run it, and then deploy the new statements.',
+  encloseUpgrade === undefined
+    ? 'It cannot be rolled back, so run it with a client that stops at the first error.'
+    : 'It is one statement: after an error, nothing has changed.',
   `Each change fails after waiting ${lockTimeoutSeconds} s for a lock. If that happens, run the script again.`,
   'If the tables are from 0.1.0, or an inbox gains claims, first stop everything that uses them: the old statements do not fit the new tables.',
 ];
@@ -74,6 +77,9 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
       ...(hasConsumer ? [...listRequirements(plan), ...describeAcknowledgement(plan)] : []),
       ...(hasConsumer && !upgrade ? describeAdoption(plan) : []),
       ...describeUse(sql, parts, options),
+      ...(upgrade && consumer.length > 0 && outboxes.length > 0
+        ? ['If the outbox is in another database, use --directory, which writes a script for each.']
+        : []),
       ...(upgrade ? [] : suggestShortScript(plan, tables)),
     );
   }
@@ -82,11 +88,12 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
     notes,
     tables,
     parts,
+    enclose: upgrade && parts.some(({ setup }) => setup.length > 0) ? sql.encloseUpgrade : undefined,
   };
 }
 
 const describeUse = (sql: Dialect, parts: readonly DdlPart[], { upgrade, side }: ScriptOptions): readonly string[] => [
-  ...(upgrade === true ? upgradeNotes : []),
+  ...(upgrade === true ? describeUpgrade(sql) : []),
   ...(side === undefined
     ? ['Run this script once. The indented comments are statements for your application.', ...describeEpochs(parts)]
     : [`Run this script once in the ${side}'s database. The application's statements are in ${side}.queries.sql.`]),

@@ -160,8 +160,10 @@ export interface Dialect {
   /** Starts a consumer transaction that may be idle for at most so many seconds. */
   readonly begin: (idleSeconds: number) => readonly WrittenStatement[];
   readonly routine: (routine: Routine) => string;
-  /** Runs the body of a routine without parameters, and leaves no routine behind. */
+  /** The steps of an upgrade that run the body of a routine without parameters, and leave no routine behind. */
   readonly runOnce: (routine: Routine) => readonly string[];
+  /** Turns the printed steps of an upgrade into one statement. Absent where DDL cannot be rolled back. */
+  readonly encloseUpgrade?: (steps: string) => string;
   /** Turns the statement that creates a routine into those that replace it. */
   readonly replaceRoutine: (create: string) => readonly string[];
   /** Calls a routine, with a name for its result where the caller reads one. */

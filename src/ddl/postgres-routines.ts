@@ -32,6 +32,14 @@ export const bindToSchema = (routine: string, schema: string | undefined): strin
     ? `DO $install$ BEGIN EXECUTE replace($routine$\n${routine}\n$routine$, '@schema@', quote_ident(current_schema())); END $install$`
     : routine.replaceAll('@schema@', schema);
 
+/** The server runs a DO block as one statement, so no client can continue it after an error or commit a part of it. */
+export function encloseSteps(steps: string): string {
+  // A name from the profile can be in a comment, where it must not end the block.
+  let tag = 'upgrade';
+  while (steps.includes(`$${tag}$`)) tag += '_';
+  return `DO $${tag}$ BEGIN\n\n${steps}\n\nEND $${tag}$;`;
+}
+
 export function printBlock(
   { body, variables = {}, result, hasLockTimeout }: Routine,
   qualify: Dialect['qualify'],
@@ -44,16 +52,16 @@ export function printBlock(
       `IF ${condition} THEN\n  RAISE WARNING USING MESSAGE = concat(${message.join(',\n    ')});\nEND IF;`,
   });
   const declarations = Object.entries(variables).map(([variable, type]) => `DECLARE ${variable} ${type};\n`);
-  return `$$
-${declarations.join('')}BEGIN
+  return `${declarations.join('')}BEGIN
 ${indentLines([...(hasLockTimeout ? [limitLockWait] : []), ...statements, ...(result ? [`RETURN ${result.variable};`] : [])])}
-END $$`;
+END`;
 }
 
 export function printRoutine(routine: Routine): string {
   const { name, variables = {}, result } = routine;
   return `CREATE FUNCTION @schema@.${name}(${printParameters(routine)})
-RETURNS ${variables[result?.variable ?? ''] ?? 'void'} LANGUAGE plpgsql AS ${printBlock(routine, (table) => `@schema@.${table}`)}`;
+RETURNS ${variables[result?.variable ?? ''] ?? 'void'} LANGUAGE plpgsql AS $$
+${printBlock(routine, (table) => `@schema@.${table}`)} $$`;
 }
 
 export const printDeleteBatch: Dialect['deleteBatch'] = (table, condition, timeColumn, batch) =>
@@ -92,34 +100,33 @@ END $$`;
 }
 
 /**
- * Prints a DO block that replaces an installed routine if `condition` holds, and fills in `@window@` and `@schema@`
+ * Prints an upgrade step that replaces an installed routine if `condition` holds, and fills in `@window@` and `@schema@`
  * when it runs. `window`, `condition` and `schemaName` are SQL expressions.
  */
 export const printRebuilt = (routine: string, window: string, condition: string, schemaName: string): string =>
-  `DO $install$ BEGIN IF ${condition} THEN EXECUTE replace(replace($routine$
+  `IF ${condition} THEN EXECUTE replace(replace($routine$
 ${routine.replace('CREATE ', 'CREATE OR REPLACE ')}
-$routine$, '@schema@', quote_ident(${schemaName})), '@window@', ${window}::text); END IF; END $install$`;
+$routine$, '@schema@', quote_ident(${schemaName})), '@window@', ${window}::text); END IF`;
 
 const findCleanup = (procedure: string): string =>
   `FROM pg_proc WHERE oid = to_regprocedure('${procedure}(timestamptz)')`;
 
 /**
- * Prints a DO block that replaces a cleanup procedure, and keeps the default that releases up to 0.7.0 gave its
+ * Prints an upgrade step that replaces a cleanup procedure, and keeps the default that releases up to 0.7.0 gave its
  * argument. A job may rely on it, and only DROP could remove it, which would also remove the grants.
  */
 export const printReplacedCleanup = (cleanup: Cleanup, procedure: string, schemaName: string): string =>
-  `DO $install$ BEGIN EXECUTE replace(replace($routine$
+  `EXECUTE replace(replace($routine$
 ${printCleanup(cleanup, { defaultClause: '@default@' }).replace('CREATE ', 'CREATE OR REPLACE ')}
 $routine$, '@schema@', quote_ident(${schemaName})), '@default@', coalesce((SELECT ' DEFAULT ' || pg_get_expr(proargdefaults, 0)
-  ${findCleanup(procedure)}), '')); END $install$`;
+  ${findCleanup(procedure)}), ''))`;
 
 /**
- * Prints a DO block that moves the default argument of a cleanup procedure into the past, if it is the current time.
- * It starts from the installed definition, so that the window and any edits stay.
+ * Prints an upgrade step that moves the default argument of a cleanup procedure into the past, if it is the current
+ * time. It starts from the installed definition, so that the window and any edits stay.
  */
 export const printEarlierDefault = (procedure: string, seconds: number): string =>
-  `DO $$
-DECLARE definition text := (SELECT pg_get_functiondef(oid) ${findCleanup(procedure)}
+  `DECLARE definition text := (SELECT pg_get_functiondef(oid) ${findCleanup(procedure)}
   AND pg_get_expr(proargdefaults, 0) = 'now()');
 BEGIN
   -- Up to 0.7.0, a call without the argument counted from the current time. It now allows for a backlog,
@@ -127,7 +134,7 @@ BEGIN
   IF definition IS NOT NULL THEN
     EXECUTE regexp_replace(definition, 'DEFAULT now[(][)]', 'DEFAULT now() - interval ''${seconds} seconds''');
   END IF;
-END $$`;
+END`;
 
 /** Rounds a time down to a multiple of the partition length since the Unix epoch. */
 export const roundToPartition = (time: string, { lengthSeconds }: PartitionedBy): string =>

@@ -5,6 +5,7 @@ import type { Dialect, HealthSql, RelaySql } from './dialect.ts';
 import { createMigrationSql } from './postgres-migration.ts';
 import {
   bindToSchema,
+  encloseSteps,
   printBlock,
   printCleanup,
   printDeleteBatch,
@@ -98,7 +99,8 @@ export function createDialect(schema: string | undefined): Dialect {
       },
     ],
     routine: (routine) => bindToSchema(printRoutine(routine), schema),
-    runOnce: (routine) => [`DO ${printBlock(routine, qualify)}`],
+    runOnce: (routine) => [printBlock(routine, qualify)],
+    encloseUpgrade: encloseSteps,
     replaceRoutine: (create) => [create.replace('CREATE ', 'CREATE OR REPLACE ')],
     call: (routine, result) => `SELECT ${qualify(routine)}${result === undefined ? '' : ` AS ${result}`}`,
     timeParameter: (name) => `:${name}`,

@@ -105,6 +105,8 @@ export interface DdlScript {
   readonly notes: readonly string[];
   readonly tables: readonly SqlTable[];
   readonly parts: readonly DdlPart[];
+  /** Turns the printed parts into one statement. Their `setup` cannot run outside of it. */
+  readonly enclose?: ((parts: string) => string) | undefined;
 }
 
 /** Whether a statement contains semicolons of its own, as the body of a stored routine does. */
@@ -138,7 +140,8 @@ export function printScript(script: DdlScript, separator?: string): string {
       : []),
     ...(part.application.length > 0 ? [...part.application.flatMap(printApplicationStatement), ''] : []),
   ]);
-  return [...header, ...parts].join('\n').trimEnd() + '\n';
+  const body = parts.join('\n').trimEnd();
+  return [...header, script.enclose?.(body) ?? body].join('\n').trimEnd() + '\n';
 }
 
 export const commentOut = (sql: string): readonly string[] => `${sql};`.split('\n').map((line) => `--   ${line}`);
