@@ -5,9 +5,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type Db, MongoClient } from 'mongodb';
 import { readSizes } from './mongodb-load.ts';
 
+const names = { keys: 'inbox' };
+
 interface Handler {
-  readonly createSchema: (db: Db) => Promise<void>;
-  readonly insertKey: (db: Db, message: { message_key: string }) => Promise<string>;
+  readonly createSchema: (db: Db, collections: typeof names) => Promise<void>;
+  readonly insertKey: (db: Db, collections: typeof names, message: { message_key: string }) => Promise<string>;
 }
 
 const [rate, minute, runMinutes, sampledMinutes] = [20, 60_000, 33, 5];
@@ -42,15 +44,15 @@ async function measure(db: Db, { name, window, key, makeKey }: (typeof runs)[num
       { encoding: 'utf8' },
     ).stdout;
   const handler: Handler = await import(`data:text/javascript,${encodeURIComponent(run('ddl'))}`);
-  await handler.createSchema(db);
+  await handler.createSchema(db, names);
   const start = Date.now();
   let [sent, peak] = [0, 0];
   for (let second = 1; second <= runMinutes * 60; second += 1) {
     const messages = Array.from({ length: rate }, () => ({ message_key: makeKey(sent++) }));
-    await Promise.all(messages.map((message) => handler.insertKey(db, message)));
+    await Promise.all(messages.map((message) => handler.insertKey(db, names, message)));
     await sleep(Math.max(0, start + second * 1000 - Date.now()));
     if (second % 60 > 0 || Date.now() < start + (runMinutes - sampledMinutes) * minute) continue;
-    const { files } = await readSizes(db.collection('inbox'), 1);
+    const { files } = await readSizes(db.collection(names.keys), 1);
     peak = Math.max(
       peak,
       files.reduce((sum, bytes) => sum + bytes),

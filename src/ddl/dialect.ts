@@ -181,8 +181,10 @@ export interface Dialect {
   readonly respellKeys?: (table: string, keys: KeyTable) => readonly string[];
   readonly uuidLiteral: (uuid: string) => string;
   readonly bytesLiteral: (hex: string) => string;
-  /** The condition that a table has a CHECK constraint of this name with NOT IN. */
-  readonly hasListCheck: (table: string, name: string) => string;
+  /** The condition that text has no match for a case-sensitive regular expression. */
+  readonly lacksPattern: (text: string, pattern: string) => string;
+  /** An expression for the text of a CHECK constraint, which is NULL if the table has none of this name. */
+  readonly selectCheck: (table: string, name: string) => string;
   /** The installed primary key as text, such as `key_1 uuid, key_2 bigint`: sorted by name, and without lengths. */
   readonly selectPrimaryKey: (table: string) => string;
   /** The name of the script's schema, as an expression. */
@@ -274,9 +276,12 @@ export const printParameters = ({ parameters }: Routine): string =>
 
 export const indentLines = (statements: readonly string[]): string => statements.join('\n').replaceAll(/^/gm, '  ');
 
-/** Routine statements that run only while a condition is false. Like any other statement, it has no final semicolon. */
+/** Routine statements that run only if a condition holds. Like any other statement, it has no final semicolon. */
+export const printIf = (condition: string, statements: readonly string[]): string =>
+  `IF ${condition} THEN\n${indentLines(statements.map((statement) => `${statement};`))}\nEND IF`;
+
 export const printUnless = (condition: string, statements: readonly string[]): string =>
-  `IF NOT ${condition} THEN\n${indentLines(statements.map((statement) => `${statement};`))}\nEND IF`;
+  printIf(`NOT ${condition}`, statements);
 
 /** The condition that a view of information_schema has a matching row for a table. */
 export const printExists = (schemaName: string, view: string, table: string, match: string): string =>

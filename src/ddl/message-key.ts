@@ -8,6 +8,24 @@ const nilUuid = '00000000-0000-0000-0000-000000000000';
 const nilDigits = nilUuid.replaceAll('-', '');
 const nilUuids = [nilUuid, nilDigits];
 
+/** What JavaScript, Java, PHP, Python, Lua, Go and C print when a missing value is formatted as text. */
+export const missingWords: readonly string[] = [
+  'undefined',
+  'null',
+  'NULL',
+  'None',
+  'nil',
+  '<nil>',
+  '(null)',
+  'NaN',
+  'nan',
+];
+
+const unsetTexts = ['', ...missingWords, ...nilUuids];
+
+/** For sentences that tell a handler which keys to reject. */
+export const unsetPhrase = 'empty, the nil UUID or a word such as "undefined" or "null"';
+
 /** Whether the primary key is a dedup key. In an offsets table or an outbox, equal keys do not discard a message. */
 export const holdsMessageKeys = ({ spec }: SqlTable): boolean => spec.role !== 'offsets' && !isOutbox(spec.role);
 
@@ -22,15 +40,17 @@ export const listKeyParts = ({ primaryKey }: Layout): readonly string[] =>
 function listUnsetIn(layout: Layout, { use, type }: LayoutColumn): readonly string[] {
   if (use === 'partition') return [];
   if (use === 'handler' || use === 'prefix') return [''];
-  if (type === 'text' || type === 'bytes') return ['', ...nilUuids];
+  if (type === 'text' || type === 'bytes') return unsetTexts;
   if (type === 'uuid') return nilUuids;
   return ['smallint', 'int', 'bigint'].includes(type) && listKeyParts(layout).length === 1 ? ['0'] : [];
 }
 
 /** The values of `listUnsetIn` for all key columns, for code that handles every part of a key as text. */
-export const listUnsetValues = ({ layout }: SqlTable): readonly string[] => [
-  ...new Set(['', ...layout.primaryKey.flatMap((column) => listUnsetIn(layout, column))]),
-];
+export function listUnsetValues(table: SqlTable): readonly string[] {
+  const { layout } = table;
+  if (isJsonArray(table)) return unsetTexts;
+  return [...new Set([...unsetTexts, ...layout.primaryKey.flatMap((column) => listUnsetIn(layout, column))])];
+}
 
 /** The unique columns that the profile states, if the generated table has other key columns. Otherwise empty. */
 function listRenamedColumns({ spec, layout, context }: SqlTable): readonly string[] {
@@ -45,11 +65,19 @@ function listRenamedColumns({ spec, layout, context }: SqlTable): readonly strin
 }
 
 /** Whether the stated unique columns outnumber the key columns, and so are passed as one JSON array. */
-const isJsonArray = (table: SqlTable): boolean => listRenamedColumns(table).length > listKeyParts(table.layout).length;
+export const isJsonArray = (table: SqlTable): boolean =>
+  listRenamedColumns(table).length > listKeyParts(table.layout).length;
 
-/** The unset elements of a key that is a JSON array, or none for any other key. */
-export const listUnsetElements = (table: SqlTable): readonly string[] =>
-  isJsonArray(table) ? [null, '', ...nilUuids].map((value) => JSON.stringify(value)) : [];
+/**
+ * The condition that no element of a JSON array is unset, with or without quotes. The array is not parsed, so that a
+ * key that is not JSON stays valid. The pattern has no question mark, which some drivers would take for a placeholder.
+ */
+function printElementCheck(sql: Dialect, column: string): string {
+  const words = unsetTexts.filter((text) => text !== '').map((text) => text.replaceAll(/[()]/g, '[$&]'));
+  // `["a", null]` becomes `,"a",null,`.
+  const elements = `replace(replace(replace(${column}, ' ', ''), '[', ','), ']', ',')`;
+  return sql.lacksPattern(elements, `,(""|("|)(${words.join('|')})("|)),`);
+}
 
 function listConditions(sql: Dialect, table: SqlTable, column: LayoutColumn): readonly string[] {
   const { name, type, use } = column;
@@ -58,10 +86,8 @@ function listConditions(sql: Dialect, table: SqlTable, column: LayoutColumn): re
   if (type === 'uuid') return [`${name} <> ${sql.uuidLiteral(nilUuid)}`];
   if (values.length === 1) return [`${name} <> ${isVariable(column) ? "''" : '0'}`];
   const literals = [...values.map((value) => `'${value}'`), ...(type === 'bytes' ? [sql.bytesLiteral(nilDigits)] : [])];
-  // `["a", null]` becomes `,"a",null,` for LIKE. It is not parsed, so that a stored key that is not JSON stays valid.
-  const elements = `replace(replace(replace(${name}, ' ', ''), '[', ','), ']', ',')`;
-  const unset = use === 'key' && type === 'text' ? listUnsetElements(table) : [];
-  return [`${name} NOT IN (${literals.join(', ')})`, ...unset.map((value) => `${elements} NOT LIKE '%,${value},%'`)];
+  const hasElements = use === 'key' && type === 'text' && isJsonArray(table);
+  return [`${name} NOT IN (${literals.join(', ')})`, ...(hasElements ? [printElementCheck(sql, name)] : [])];
 }
 
 export function findKeyCheck(sql: Dialect, sqlTable: SqlTable): KeyCheck | undefined {

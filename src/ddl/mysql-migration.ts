@@ -10,6 +10,7 @@ import {
   printUnless,
   type TableChange,
 } from './dialect.ts';
+import { unsetPhrase } from './message-key.ts';
 
 export const sequence = 'bigint NOT NULL AUTO_INCREMENT';
 
@@ -32,7 +33,8 @@ const addIndex: MigrationSql['addIndex'] = ({ table, columns, kind, name, key })
  * to another table. Adding the constraint copies the table, so a large table is skipped with a warning.
  */
 function setCheck(qualify: Dialect['qualify'], schemaName: string, name: string, check: KeyCheck): TableChange {
-  const [table, aside] = [qualify(name), qualify(`${name}_empty_keys`)];
+  // Not `_empty_keys`, which releases up to 0.8.0 created, and which can lack the table's later columns and partitions.
+  const [table, aside] = [qualify(name), qualify(`${name}_invalid_keys`)];
   const invalid = `FROM ${table} WHERE NOT (${check.condition})`;
   const copy = `IF EXISTS (SELECT 1 ${invalid}) THEN
   CREATE TABLE IF NOT EXISTS ${aside} LIKE ${table};
@@ -44,7 +46,7 @@ IF ${printExists(schemaName, 'table_constraints', name, `constraint_name = '${ch
 ELSE
   ALTER TABLE ${table} ADD ${printKeyCheck(check)};
 END IF;`;
-  const warning = `'${name} is too large to copy, so its constraint is unchanged. Your handler must reject an empty key or the nil UUID.'`;
+  const warning = `'${name} is too large to copy, so its constraint is unchanged. Your handler must reject a key that is ${unsetPhrase}.'`;
   return {
     variables: { may_copy: 'boolean' },
     body: ({ warnIf }) => [
@@ -95,7 +97,7 @@ SET sequence_number = numbered.place`,
       ],
       setCheck: [
         `Adding a constraint against them copies the table and blocks writes, so this is done only up to ${printQuantity(mostCopiedRows, 'row')}. If a larger table lacks it, the script warns, and your handler must dead-letter such messages before the insert. To copy it anyway, run SET @dedup_allow_copy = 1 first, in the same session.`,
-        'Before a copy, rows with such a key are moved to a table whose name ends in _empty_keys.',
+        'Before a copy, rows with such a key are moved to a table whose name ends in _invalid_keys.',
       ],
     },
   };

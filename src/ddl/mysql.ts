@@ -116,8 +116,11 @@ export function createDialect(schema: string | undefined): Dialect {
     describeKeyForm,
     respellKeys: (table, keys) => respellKeys(qualify(table), keys),
     bytesLiteral: (hex) => `x'${hex}'`,
-    hasListCheck: (_table, name) => `EXISTS (SELECT 1 FROM information_schema.check_constraints
-    WHERE constraint_schema = ${schemaName} AND constraint_name = '${name}' AND check_clause LIKE '%not in%')`,
+    // MySQL has no regular expressions for binary strings.
+    lacksPattern: (text, pattern) => `CONVERT(${text} USING latin1)\n      COLLATE latin1_bin NOT REGEXP '${pattern}'`,
+    // On MariaDB, the tables that an upgrade moved rows to have an older constraint of the same name.
+    selectCheck: (_table, name) => `(SELECT group_concat(check_clause) FROM information_schema.check_constraints
+    WHERE constraint_schema = ${schemaName} AND constraint_name = '${name}')`,
     // The catalog calls a boolean tinyint.
     selectPrimaryKey: (table) => `(SELECT group_concat(column_name, ' ', replace(data_type, 'tinyint', 'boolean')
     ORDER BY column_name SEPARATOR ', ')

@@ -111,10 +111,11 @@ export function createDialect(schema: string | undefined): Dialect {
         : undefined,
     uuidLiteral: (uuid) => `'${uuid}'`,
     bytesLiteral: (hex) => `decode('${hex}', 'hex')`,
+    lacksPattern: (text, pattern) => `${text}\n      !~ '${pattern}'`,
     // Uses pg_constraint, because information_schema would also render the constraints of other tables, and fail if one
-    // of those tables is being dropped. PostgreSQL renders NOT IN as <> ALL.
-    hasListCheck: (table, name) => `coalesce((SELECT pg_get_constraintdef(oid) LIKE '%<> ALL%' FROM pg_constraint
-    WHERE conrelid = '${qualify(table)}'::regclass AND conname = '${name}'), false)`,
+    // of those tables is being dropped.
+    selectCheck: (table, name) => `(SELECT pg_get_constraintdef(oid) FROM pg_constraint
+    WHERE conrelid = '${qualify(table)}'::regclass AND conname = '${name}')`,
     // A varchar column takes the same statements and keys as a text column.
     selectPrimaryKey: (
       table,

@@ -9,6 +9,7 @@ import {
   describeKeyForms,
   findKeyCheck,
   listUnsetValues,
+  unsetPhrase,
 } from './message-key.ts';
 import { describeRowBatch, layOutRow, listRowConditions } from './row.ts';
 import type { KeyTable } from './schedule.ts';
@@ -20,7 +21,7 @@ import { insertKey, whereKey } from './transactions.ts';
 /** Tells the user which invalid keys the handler must reject, because a migrated table would accept them. */
 function describeUncheckedKeys({ migration }: Dialect, row: KeyTable): string {
   if (migration.checksOnline) return 'The constraint rejects an empty key, but your handler must reject a missing one.';
-  const unset = listUnsetValues(row).includes('0') ? ' or 0' : ', empty or the nil UUID';
+  const unset = listUnsetValues(row).includes('0') ? ' or 0' : `, ${unsetPhrase}`;
   return `Adding a CHECK constraint would block writes, so your handler must reject a key that is missing${unset}.`;
 }
 

@@ -32,7 +32,7 @@ import {
 } from './design.ts';
 import { describeRetention, readKeys } from './keys.ts';
 import { describeLog } from './log.ts';
-import { describeDedupKey, describeKeyChoice, holdsMessageKeys } from './message-key.ts';
+import { describeDedupKey, describeKeyChoice, holdsMessageKeys, unsetPhrase } from './message-key.ts';
 import { describeProgressSource, hidesBacklog } from './progress.ts';
 import { describeAcknowledgement } from './replies.ts';
 import { describeRowBatch, layOutRow, listRowConditions } from './row.ts';
@@ -220,7 +220,7 @@ const numberSteps = (steps: readonly string[]): readonly string[] =>
 
 const describeKey = (table: SqlTable): readonly string[] =>
   holdsMessageKeys(table)
-    ? [...describeDedupKey(table), 'Dead-letter a message whose key is missing, empty or the nil UUID.']
+    ? [...describeDedupKey(table), `Dead-letter a message whose key is missing, ${unsetPhrase}.`]
     : [];
 
 function describeTable(plan: Plan, table: SqlTable): readonly string[] {

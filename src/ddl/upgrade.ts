@@ -1,9 +1,17 @@
 // Builds parts of the `ddl --upgrade` script: changes that are safe to repeat, and a check of the installed design.
 import { intervalInput } from '../model/index.ts';
 import { adoptionPage, adoptionTitle } from './adoption.ts';
-import { type Dialect, printExists, printUnless, type Routine, type RoutineSql, type TableChange } from './dialect.ts';
+import {
+  type Dialect,
+  printExists,
+  printIf,
+  printUnless,
+  type Routine,
+  type RoutineSql,
+  type TableChange,
+} from './dialect.ts';
 import type { Log } from './log.ts';
-import { findKeyCheck } from './message-key.ts';
+import { findKeyCheck, unsetPhrase } from './message-key.ts';
 import type { KeyTable, SqlTable } from './schedule.ts';
 import type { DdlPart } from './script.ts';
 import { listNames, printType } from './table.ts';
@@ -49,22 +57,26 @@ export function addPastTime(sql: Dialect, table: string, column: string): readon
   });
 }
 
+/** Only the current constraint on a text key has this word. A catalog shows it in hexadecimal for a key of bytes. */
+const currentCheckPattern = 'undefined|756e646566696e6564';
+
 /**
- * Adds or replaces the CHECK constraint that rejects empty keys. Its name must not change, because handlers recognize
- * the error by it. Release 0.3.0 used the same name without the NOT IN list, so the name alone does not show that the
- * constraint is current.
+ * Adds or replaces the CHECK constraint that rejects unset keys. Its name must not change, because handlers recognize
+ * the error by it. Earlier releases rejected fewer values under the same name.
  */
 function upgradeKeyCheck(sql: Dialect, keys: KeyTable): readonly string[] {
   const check = findKeyCheck(sql, keys);
   if (check === undefined) return [];
-  const isDone = check.condition.includes('NOT IN')
-    ? sql.hasListCheck(keys.table, check.name)
-    : printExists(sql.schemaName, 'table_constraints', keys.table, `constraint_name = '${check.name}'`);
-  return changeUnless(sql, isDone, sql.migration.setCheck(keys.table, check));
+  const installed = sql.selectCheck(keys.table, check.name);
+  const isOutdated = check.condition.includes('NOT IN')
+    ? sql.lacksPattern(`coalesce(${installed}, '')`, currentCheckPattern)
+    : `${installed} IS NULL`;
+  const { body, ...change } = sql.migration.setCheck(keys.table, check);
+  return changeTables(sql, { ...change, body: (inside) => [printIf(isOutdated, body(inside))] });
 }
 
 /**
- * Builds the upgrade steps that rewrite numeric keys stored with an exponent, and add the constraint against empty
+ * Builds the upgrade steps that rewrite numeric keys stored with an exponent, and add the constraint against unset
  * keys. Place them after any other update of existing rows, which the constraint could reject.
  */
 export function buildKeyChecks(sql: Dialect, keys: readonly KeyTable[]): readonly DdlPart[] {
@@ -80,9 +92,9 @@ export function buildKeyChecks(sql: Dialect, keys: readonly KeyTable[]): readonl
       upgrade: respelling.length === 0 ? [] : changeTables(sql, { body: () => respelling }),
     },
     {
-      title: 'Empty keys',
+      title: 'Invalid keys',
       notes: [
-        'Messages with an empty key or the nil UUID all look like duplicates of the first.',
+        `Messages whose key is ${unsetPhrase} all look like duplicates of the first.`,
         ...sql.migration.notes.setCheck,
       ],
       upgrade: keys.flatMap((each) => upgradeKeyCheck(sql, each)),

@@ -93,7 +93,9 @@ test.each(presets)('ddl prints the selected design of %s for its own store and f
     expect(code).toBe(0);
     expect(stdout.replaceAll(/\n(?:-- |\/\/ )?/g, ' ')).toContain(`Design: ${name}.`);
     expect(stdout).not.toContain('design.unsuitable');
-    expect(stdout).not.toMatch(/(?<!=== )undefined|NaN|\{[a-z]+\.[a-zA-Z.]+\}/);
+    // These words belong only in the list of invalid keys, and in the sentence about it.
+    const others = stdout.replaceAll(/'undefined', 'null', .*'NaN'|"undefined"\s+or\s+"null"/g, '');
+    expect(others).not.toMatch(/(?<!=== )undefined|NaN|\{[a-z]+\.[a-zA-Z.]+\}/);
   }
 });
 

@@ -155,7 +155,7 @@ test.each(mysqlServers)('$name copies more than 10,000 rows for a constraint onl
   const { admin, insert, count, migrate } = await prepare(server, constraint, 4);
   await insert(admin);
   await migrate();
-  expect(admin.warnings).toEqual([expect.stringContaining('Your handler must reject an empty key or the nil UUID')]);
+  expect(admin.warnings).toEqual([expect.stringContaining('Your handler must reject a key that is empty')]);
   await insert(admin, nilUuid);
 
   await admin.query('SET @dedup_allow_copy = 1');

@@ -61,7 +61,7 @@ async function readCatalog(server: Server, { connection }: Session, schema: stri
         .replaceAll(/(?:\\n| )+/g, ' ')
         .replaceAll(schema, ''),
     )
-    .filter((row) => !/inbox_\d{8}|_empty_keys/.test(row))
+    .filter((row) => !/inbox_\d{8}|_invalid_keys/.test(row))
     .toSorted();
 }
 
@@ -190,7 +190,7 @@ describe.each(servers)('ddl --upgrade from 7136128 on $name', (server) => {
     expect(withoutRoutines(await readCatalog(server, session, schema))).toEqual(
       withoutRoutines(await readCatalog(server, await fresh.session(), fresh.schema)),
     );
-    const tables = server === postgres ? [table] : [table, `${table}_empty_keys`];
+    const tables = server === postgres ? [table] : [table, `${table}_invalid_keys`];
     const counts = await session.numbers(tables.map((each) => `SELECT count(*) FROM ${each}`).join(' UNION ALL '));
     expect(counts).toEqual(server === postgres ? [1000] : [999, 1]);
     await expect(insert(`(${printKey(0)}, ${value})`)).rejects.toThrow(`${table}_key_is_set`);
@@ -244,7 +244,7 @@ describe.each(servers)('ddl --upgrade from 26f382f on $name', (server) => {
     await upgrade();
     await upgrade(plans[name], { schema });
     for (const key of ['', nilUuid]) await expect(insert(key)).rejects.toThrow(`${table}_key_is_set`);
-    const tables = server === postgres ? [table] : [table, `${table}_empty_keys`];
+    const tables = server === postgres ? [table] : [table, `${table}_invalid_keys`];
     const counts = await session.numbers(tables.map((each) => `SELECT count(*) FROM ${each}`).join(' UNION ALL '));
     expect(counts).toEqual(server === postgres ? [2] : [1, 1]);
   });
@@ -254,10 +254,48 @@ describe.each(servers)('ddl --upgrade from 26f382f on $name', (server) => {
     const { session, upgrade } = await installScript(server, '26f382f', 'inbox-table');
     await session.run('ALTER TABLE inbox DROP CONSTRAINT inbox_key_is_set');
     await session.run(
-      `ALTER TABLE inbox ADD CONSTRAINT inbox_key_is_set CHECK (message_key NOT IN ('', '${nilUuid}', 'own'))`,
+      `ALTER TABLE inbox ADD CONSTRAINT inbox_key_is_set CHECK (message_key NOT IN ('', 'undefined', 'own'))`,
     );
     await upgrade();
     await expect(session.remember(now, 'own')).rejects.toThrow('inbox_key_is_set');
+  });
+});
+
+describe.each(servers)('ddl --upgrade from 35b5c4e on $name', (server) => {
+  const it = testOn(server);
+
+  it.each([
+    ['offsets', 'inbox'],
+    ['inbox-table', 'inbox'],
+    ['time-partitioned-inbox', 'inbox'],
+    ['provider-key', 'provider_call'],
+  ] as const)('succeeds although %s holds the key undefined, and then rejects it', async (name, table) => {
+    const { session, upgrade } = await installScript(server, '35b5c4e', name);
+    const insert = (key: string) =>
+      session.execute(table === 'inbox' ? 'remember' : 'claim', {
+        message_key: key,
+        idempotency_key: key,
+        event_time: now,
+      });
+    // What an earlier upgrade left, before the table gained a column or a partition.
+    await session.run(`CREATE TABLE ${table}_empty_keys (message_key varchar(9))`);
+    for (const key of ['a', 'undefined', 'None']) await insert(key);
+    await upgrade();
+    await upgrade();
+    for (const key of ['undefined', 'null']) await expect(insert(key)).rejects.toThrow(`${table}_key_is_set`);
+    const tables = server === postgres ? [table] : [table, `${table}_invalid_keys`];
+    const counts = await session.numbers(tables.map((each) => `SELECT count(*) FROM ${each}`).join(' UNION ALL '));
+    expect(counts).toEqual(server === postgres ? [3] : [1, 2]);
+  });
+
+  // On MySQL, a replacement would copy the table, or warn that it is too large.
+  it.each(['text', 'bytes', 'uuid', 'bigint'])('leaves the current constraint on a %s key alone', async (type) => {
+    const plan = planPreset('payments-ledger-queue', { design: 'inbox-table', inbox: { key: { type } } });
+    const { connection } = await (await install(server, plan)).session();
+    const script = renderDdl(plan, server.dialect, { upgrade: true });
+    const failing = script.replaceAll('CONSTRAINT inbox_key_is_set\n', 'COLUMN message_key integer, ADD $&');
+    expect(failing).not.toBe(script);
+    await connection.runScript(failing);
   });
 });
 

@@ -60,7 +60,7 @@ export function describeDynamodbBatch({ size, sizeNote, hasKeys, hasOffsets }: B
     ),
     ...when(
       hasKeys,
-      'A key must not occur twice in one transaction, so first drop all but the first message with each key. Then add the Put item of applyOnce(message, []) for each message.',
+      'A key must not occur twice in one transaction, so first drop all but the first message with each key. Then add the Put item of applyOnce(names, message, []) for each message.',
     ),
     'Add the effects last, and merge those that write the same item.',
     ...when(

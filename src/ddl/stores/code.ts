@@ -1,7 +1,7 @@
 import type { BatchWrites } from '../batch/words.ts';
 import type { Keys } from '../keys.ts';
 import type { Log } from '../log.ts';
-import { listUnsetElements, listUnsetValues } from '../message-key.ts';
+import { isJsonArray, listUnsetValues } from '../message-key.ts';
 import type { KeyTable } from '../schedule.ts';
 import { listNames } from '../table.ts';
 
@@ -92,25 +92,26 @@ export const invalidKeyNote =
  * is a number too large to be exact, because different messages would then get the same key.
  * @param unset values that count as missing, such as an empty string
  * @param code the `code` of the thrown error
- * @param elements JSON values that count as missing inside a key that is a JSON array
+ * @param isArray whether the key is a JSON array, whose elements must be set too
  */
 function printReader(
   name: string,
   columns: Keys['keyColumns'],
   unset: readonly string[],
   code: string,
-  elements: readonly string[] = [],
+  isArray = false,
 ): Snippet {
   const names = listNames(columns);
-  const hasElements = elements.length === 0 ? '' : ` &&\n    !/[[,] *(${elements.join('|')}) *[,\\]]/.test(part)`;
+  const hasElements = String.raw` &&
+    !String(part).split(/ *[[,\]] */).some((element) => element && unset.includes(element.replace(/^"(.*)"$/, '$1')))`;
   return {
     notes: [],
     code: `function ${name}(message) {
   const parts = [${names.map((column) => `message.${column}`).join(', ')}];
   const isExact = (part) =>
     typeof part === 'number' ? Math.abs(part) <= Number.MAX_SAFE_INTEGER : ['string', 'bigint'].includes(typeof part);
-  const isSet = (part) =>
-    ![${unset.map((value) => `'${value}'`).join(', ')}].includes(String(part))${hasElements};
+  const unset = [${unset.map((value) => `'${value}'`).join(', ')}];
+  const isSet = (part) => !unset.includes(String(part))${isArray ? hasElements : ''};
   if (!parts.every((part) => isExact(part) && isSet(part))) {
     throw Object.assign(new TypeError('The message needs ${names.join(', ')} as text or a number'), { code: '${code}' });
   }
@@ -120,10 +121,39 @@ function printReader(
 }
 
 export const printKeyReader = (keys: KeyTable): Snippet =>
-  printReader('readKey', keys.keyColumns, listUnsetValues(keys), 'INVALID_KEY', listUnsetElements(keys));
+  printReader('readKey', keys.keyColumns, listUnsetValues(keys), 'INVALID_KEY', isJsonArray(keys));
 
 export const printPartitionReader = ({ offsets }: Log): Snippet =>
   printReader('readPartition', offsets.layout.primaryKey, [''], 'INVALID_PARTITION');
+
+/** What a table or collection holds. The caller passes its name under this property. */
+type NameRole = 'keys' | 'offsets' | 'rows';
+
+/**
+ * Prints the function that takes the name of a table from the caller's `names`. The code has no name of its own, which
+ * two services would share, and none from the profile, which would send an installed consumer to an empty table.
+ */
+export function printNameReader(
+  noun: 'table' | 'collection',
+  tables: { readonly [Role in NameRole]?: string | undefined },
+): Snippet {
+  const earlier = Object.entries(tables).flatMap(([role, name]) => (name === undefined ? [] : { role, name }));
+  const printNames = (prefix: string): string =>
+    `{ ${earlier.map(({ role, name }) => `${role}: '${prefix}${name}'`).join(', ')} }`;
+  return {
+    notes: [
+      `Pass the ${noun} names of this consumer as names, such as ${printNames('billing_')}. Another consumer needs other names.`,
+      `If code from 0.8.0 or earlier is deployed, pass the names that it has, or its data is not found. Unless you edited them, they are ${printNames('')}.`,
+    ],
+    code: `function readName(names, role) {
+  const name = names?.[role];
+  if (typeof name !== 'string' || name === '') throw new TypeError('Pass the name of your ${noun} as names.' + role);
+  return name;
+}`,
+  };
+}
+
+export const printName = (role: NameRole): string => `readName(names, '${role}')`;
 
 /** A JavaScript expression for the window of `message`. */
 export const printWindow = ({ windowSeconds, otherSeconds }: Keys): string =>

@@ -14,6 +14,8 @@ import {
   type Module,
   previousNote,
   printKeyReader,
+  printName,
+  printNameReader,
   printPartitionReader,
   printWindow,
   releaseNote,
@@ -39,25 +41,25 @@ const clock: Snippet = {
 
 const printTable = (name: string, table: string, key: string): Snippet => ({
   notes: ['CreateTable. Run once.'],
-  code: `export const ${name} = {
-  TableName: '${table}',
+  code: `export const ${name} = (names) => ({
+  TableName: ${table},
   AttributeDefinitions: [{ AttributeName: '${key}', AttributeType: 'S' }],
   KeySchema: [{ AttributeName: '${key}', KeyType: 'HASH' }],
   BillingMode: 'PAY_PER_REQUEST',
-};`,
+});`,
 });
 
-const printTtl = ({ table }: StoreKeys): Snippet => ({
+const ttl: Snippet = {
   notes: ['UpdateTimeToLive. Run once the table is active.'],
-  code: `export const enableTtl = {
-  TableName: '${table}',
+  code: `export const enableTtl = (names) => ({
+  TableName: ${printName('keys')},
   TimeToLiveSpecification: { AttributeName: 'expires_at', Enabled: true },
-};`,
-});
+});`,
+};
 
 const printSchema = ({ keys, log }: Omit<StoreDesign, 'upgrade'>): readonly Snippet[] => [
-  ...(log ? [printTable('createOffsetsTable', log.offsets.table, 'partition_id')] : []),
-  ...(keys ? [printTable('createKeysTable', keys.table, 'message_key'), printTtl(keys)] : []),
+  ...(log ? [printTable('createOffsetsTable', printName('offsets'), 'partition_id')] : []),
+  ...(keys ? [printTable('createKeysTable', printName('keys'), 'message_key'), ttl] : []),
 ];
 
 const isFree = 'attribute_not_exists(message_key) OR expires_at < :now';
@@ -77,7 +79,7 @@ function printRejection(keys: StoreKeys, log: Log | undefined): Snippet {
       : `const { name, Item } = error;\n  if (name !== '${failed}'`;
   const fence = "\n  if (error.CancellationReasons?.[0]?.Code === 'ConditionalCheckFailed') return 'fenced';";
   const outcomes = log
-    ? [...listOutcomes('fenced'), "'duplicate': send advanceOffset(message)."]
+    ? [...listOutcomes('fenced'), "'duplicate': send advanceOffset(names, message)."]
     : listOutcomes('duplicate');
   return {
     notes: [
@@ -94,9 +96,9 @@ function printRejection(keys: StoreKeys, log: Log | undefined): Snippet {
 
 function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
   const expired = 'The condition accepts an expired item, because TTL can take days to remove it.';
-  const put = `function insertKey(message, now = readClock()) {
+  const put = `function insertKey(names, message, now = readClock()) {
   return {
-    TableName: '${keys.table}',
+    TableName: ${printName('keys')},
     Item: { message_key: { S: readKey(message) }, expires_at: { N: String(now + ${printWindow(keys)}) } },
     ConditionExpression: '${isFree}',
     ExpressionAttributeValues: { ':now': { N: String(now) } },
@@ -111,8 +113,8 @@ function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] 
     { notes: [expired], code: put },
     {
       notes: [`TransactWriteItems. ${effectsNote}`, `Success: ${actions.applied}.`, seeRejection],
-      code: `export function applyOnce(message, effects, now = readClock()) {
-  return { TransactItems: [${log ? '{ Update: moveOffset(message) }, ' : ''}{ Put: insertKey(message, now) }, ...effects] };
+      code: `export function applyOnce(names, message, effects, now = readClock()) {
+  return { TransactItems: [${log ? '{ Update: moveOffset(names, message) }, ' : ''}{ Put: insertKey(names, message, now) }, ...effects] };
 }`,
     },
   ];
@@ -120,7 +122,7 @@ function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] 
 
 function printCompletion(keys: StoreKeys): Snippet {
   const update = `{
-    TableName: '${keys.table}',
+    TableName: ${printName('keys')},
     Key: { message_key: { S: readKey(message) } },
     UpdateExpression: 'SET expires_at = :expiry REMOVE claim_token',
     ConditionExpression: '${isFree} OR claim_token = :token',
@@ -135,14 +137,14 @@ function printCompletion(keys: StoreKeys): Snippet {
   return keys.withEffect
     ? {
         notes: [`TransactWriteItems. ${effectsNote}`, success, `${describeReason(0)}: ${describeLostClaim(keys)}`],
-        code: `export function completeClaim(message, token, effects, now = readClock()) {
+        code: `export function completeClaim(names, message, token, effects, now = readClock()) {
   const completion = ${update};
   return { TransactItems: [{ Update: completion }, ...effects] };
 }`,
       }
     : {
         notes: ['UpdateItem. Send it after the effect.', success, `${failed}: ${describeLostClaim(keys)}`],
-        code: `export function completeClaim(message, token, now = readClock()) {\n  return ${update};\n}`,
+        code: `export function completeClaim(names, message, token, now = readClock()) {\n  return ${update};\n}`,
       };
 }
 
@@ -153,9 +155,9 @@ const printClaims = (keys: StoreKeys): readonly Snippet[] => [
       `Success: ${actions.claimed}.`,
       seeRejection,
     ],
-    code: `export function claimKey(message, token, now = readClock()) {
+    code: `export function claimKey(names, message, token, now = readClock()) {
   return {
-    TableName: '${keys.table}',
+    TableName: ${printName('keys')},
     Item: {
       message_key: { S: readKey(message) },
       claim_token: { S: token },
@@ -170,9 +172,9 @@ const printClaims = (keys: StoreKeys): readonly Snippet[] => [
   printCompletion(keys),
   {
     notes: [`DeleteItem. ${releaseNote}`, `${failed}: the claim is no longer yours. Ignore it.`],
-    code: `export function releaseClaim(message, token) {
+    code: `export function releaseClaim(names, message, token) {
   return {
-    TableName: '${keys.table}',
+    TableName: ${printName('keys')},
     Key: { message_key: { S: readKey(message) } },
     ConditionExpression: 'claim_token = :token',
     ExpressionAttributeValues: { ':token': { S: token } },
@@ -182,7 +184,7 @@ const printClaims = (keys: StoreKeys): readonly Snippet[] => [
 ];
 
 function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[] {
-  const table = `TableName: '${log.offsets.table}'`;
+  const table = `TableName: ${printName('offsets')}`;
   const key = 'partition_id: { S: readPartition(message) }';
   // A Kinesis sequence number exceeds the 38 digits of a DynamoDB number, so it is stored as a string.
   const printOffset = (name: string): string => `{ ${log.isNumeric ? 'N' : 'S'}: String(message.${name}) }`;
@@ -194,7 +196,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
         ...describeRegistration(log),
         `${failed}: the partition is already registered. Ignore it.`,
       ],
-      code: `export function addPartition(message) {
+      code: `export function addPartition(names, message) {
   return {
     ${table},
     Item: {
@@ -213,13 +215,13 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
         ...log.assignmentNotes,
         describeMissingOffset(log),
       ],
-      code: `export function resumePartition(message) {
+      code: `export function resumePartition(names, message) {
   return { ${table}, Key: { ${key} }, ConsistentRead: true };
 }`,
     },
     {
       notes: [previousNote],
-      code: `function moveOffset(message) {
+      code: `function moveOffset(names, message) {
   ${checkOrder}
   return {
     ${table},
@@ -240,8 +242,8 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
         `${describeReason(0)}: ${actions.fenced}.`,
         ...log.markerNotes,
       ],
-      code: `export function advanceOffset(message, effects = []) {
-  return { TransactItems: [{ Update: moveOffset(message) }, ...effects] };
+      code: `export function advanceOffset(names, message, effects = []) {
+  return { TransactItems: [{ Update: moveOffset(names, message) }, ...effects] };
 }`,
     },
   ];
@@ -261,30 +263,34 @@ const clientNotes = [
 ];
 
 /** The code for a design without an inbox, in which the dedup key is the primary key of the user's own item. */
-const buildRow = (row: KeyTable): Module => ({
-  notes: [
-    `${row.table} stands for your own table. The dedup key can be its partition key or its sort key, but the whole primary key must be the same in every resend. If your table cannot have such a key, use --design inbox-table.`,
-    ...clientNotes,
-  ],
-  schema: [printTable('createTable', row.table, 'message_key')],
-  queries: [
-    printKeyReader(row),
-    {
-      notes: [
-        'PutItem. attributes are those of your item. Do not use BatchWriteItem, which takes no condition.',
-        `Success: ${actions.applied}.`,
-        `${failed}: a duplicate, so acknowledge it too. Add no other condition, because its failure would look the same.`,
-      ],
-      code: `export function insertRow(message, attributes) {
+function buildRow(row: KeyTable): Module {
+  const names = printNameReader('table', { rows: row.table });
   return {
-    TableName: '${row.table}',
+    notes: [
+      'names.rows is your own table. The dedup key can be its partition key or its sort key, but the whole primary key must be the same in every resend. If your table cannot have such a key, use --design inbox-table.',
+      ...clientNotes,
+    ],
+    schema: [names, printTable('createTable', printName('rows'), 'message_key')],
+    queries: [
+      names,
+      printKeyReader(row),
+      {
+        notes: [
+          'PutItem. attributes are those of your item. Do not use BatchWriteItem, which takes no condition.',
+          `Success: ${actions.applied}.`,
+          `${failed}: a duplicate, so acknowledge it too. Add no other condition, because its failure would look the same.`,
+        ],
+        code: `export function insertRow(names, message, attributes) {
+  return {
+    TableName: ${printName('rows')},
     Item: { ...attributes, message_key: { S: readKey(message) } },
     ConditionExpression: 'attribute_not_exists(message_key)',
   };
 }`,
-    },
-  ],
-});
+      },
+    ],
+  };
+}
 
 export const dynamodbCode: StoreCode = {
   id: 'dynamodb',
@@ -292,9 +298,12 @@ export const dynamodbCode: StoreCode = {
   extension: 'mjs',
   describeBatch: describeDynamodbBatch,
   buildRow,
-  build: ({ keys, log }) => ({
-    notes: clientNotes,
-    schema: printSchema({ keys, log }),
-    queries: [...(log ? printOffsets(log, keys) : []), ...(keys ? printKeys(keys, log) : [])],
-  }),
+  build: ({ keys, log }) => {
+    const names = printNameReader('table', { keys: keys?.table, offsets: log?.offsets.table });
+    return {
+      notes: clientNotes,
+      schema: [names, ...printSchema({ keys, log })],
+      queries: [names, ...(log ? printOffsets(log, keys) : []), ...(keys ? printKeys(keys, log) : [])],
+    };
+  },
 };

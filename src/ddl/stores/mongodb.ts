@@ -13,6 +13,8 @@ import {
   type Module,
   previousNote,
   printKeyReader,
+  printName,
+  printNameReader,
   printPartitionReader,
   printWindow,
   releaseNote,
@@ -23,6 +25,9 @@ import {
   type StoreKeys,
   tokenNote,
 } from './code.ts';
+
+/** Comes before the key is read. A call that omits `names` would otherwise fail with INVALID_KEY, and be dead-lettered. */
+const printCollection = (role: 'keys' | 'rows'): string => `const collection = db.collection(${printName(role)});`;
 
 const majority: Snippet = {
   notes: ['A weaker write concern can lose a key in a failover.'],
@@ -48,7 +53,7 @@ const transact: Snippet = {
 const printExpiry = (seconds: string | number): string => `{ $add: ['$$NOW', ${seconds} * 1000] }`;
 
 const printTransaction = (name: string, checks: readonly string[], parameters = 'applyEffect'): string =>
-  `export function ${name}(db, message, ${parameters}) {
+  `export function ${name}(db, names, message, ${parameters}) {
   return transact(db, async (session) => {
     ${checks.join('\n    ')}
     await applyEffect(session);
@@ -56,7 +61,7 @@ const printTransaction = (name: string, checks: readonly string[], parameters = 
   });
 }`;
 
-const checkOffset = "if (!(await moveOffset(db, message, { session }))) return 'fenced';";
+const checkOffset = "if (!(await moveOffset(db, names, message, { session }))) return 'fenced';";
 
 /** Generated helpers: `isNew` detects a document that the upsert is creating, and `requireOwn` rejects foreign data. */
 const documentChecks: Snippet = {
@@ -72,9 +77,10 @@ function requireOwn(row, _id) {
 function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
   const write: Snippet = {
     notes: ['An upsert, because a duplicate key error would abort a transaction.'],
-    code: `async function writeKey(db, message, options) {
+    code: `async function writeKey(db, names, message, options) {
+  ${printCollection('keys')}
   const _id = readKey(message);
-  const { value } = await db.collection('${keys.table}').findOneAndUpdate(
+  const { value } = await collection.findOneAndUpdate(
     { _id },
     [{ $set: { expires_at: { $cond: [isNew, ${printExpiry(printWindow(keys))}, '$expires_at'] } } }],
     { upsert: true, returnDocument: 'before', includeResultMetadata: true, ...options },
@@ -84,7 +90,7 @@ function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] 
   return false;
 }`,
   };
-  const checkKey = "if (!(await writeKey(db, message, { session }))) return 'duplicate';";
+  const checkKey = "if (!(await writeKey(db, names, message, { session }))) return 'duplicate';";
   const entry: Snippet = keys.withEffect
     ? {
         notes: listOutcomes('applied', 'duplicate', ...(log ? (['fenced'] as const) : [])),
@@ -92,16 +98,15 @@ function printInsert(keys: StoreKeys, log: Log | undefined): readonly Snippet[] 
       }
     : {
         notes: listOutcomes('new', 'duplicate'),
-        code: `export async function insertKey(db, message) {
-  return (await writeKey(db, message, majority)) ? 'new' : 'duplicate';
+        code: `export async function insertKey(db, names, message) {
+  return (await writeKey(db, names, message, majority)) ? 'new' : 'duplicate';
 }`,
       };
   return [write, entry];
 }
 
 function printClaims(keys: StoreKeys, claimSeconds: number): readonly Snippet[] {
-  const collection = `db.collection('${keys.table}')`;
-  const checkOwner = "if (!(await markCompleted(db, message, token, { session }))) return 'lost';";
+  const checkOwner = "if (!(await markCompleted(db, names, message, token, { session }))) return 'lost';";
   return [
     {
       notes: [],
@@ -110,13 +115,14 @@ const isFree = { $or: [isNew, hasExpired] };`,
     },
     {
       notes: [tokenNote, ...listClaimOutcomes(keys)],
-      code: `export async function claimKey(db, message, token) {
+      code: `export async function claimKey(db, names, message, token) {
+  ${printCollection('keys')}
   const _id = readKey(message);
   const claim = {
     claim_token: { $cond: [isFree, { $literal: String(token) }, '$claim_token'] },
     expires_at: { $cond: [isFree, ${printExpiry(claimSeconds)}, '$expires_at'] },
   };
-  const { value } = await ${collection}.findOneAndUpdate(
+  const { value } = await collection.findOneAndUpdate(
     { _id },
     [{ $set: claim }],
     { upsert: true, returnDocument: 'after', includeResultMetadata: true, ...majority },
@@ -129,13 +135,14 @@ const isFree = { $or: [isNew, hasExpired] };`,
       notes: [
         'A completed key has no owner, and is retained for the window. The TTL monitor may have removed the claim.',
       ],
-      code: `async function markCompleted(db, message, token, options) {
+      code: `async function markCompleted(db, names, message, token, options) {
+  ${printCollection('keys')}
   const isAllowed = { $or: [isFree, { $eq: ['$claim_token', { $literal: String(token) }] }] };
   const completion = {
     claim_token: { $cond: [isAllowed, '$$REMOVE', '$claim_token'] },
     expires_at: { $cond: [isAllowed, ${printExpiry(printWindow(keys))}, '$expires_at'] },
   };
-  const { modifiedCount, upsertedCount } = await ${collection}.updateOne(
+  const { modifiedCount, upsertedCount } = await collection.updateOne(
     { _id: readKey(message) },
     [{ $set: completion }],
     { upsert: true, ...options },
@@ -150,15 +157,16 @@ const isFree = { $or: [isNew, hasExpired] };`,
       ],
       code: keys.withEffect
         ? printTransaction('completeClaim', [checkOwner], 'token, applyEffect')
-        : `export async function completeClaim(db, message, token) {
-  return (await markCompleted(db, message, token, majority)) ? 'completed' : 'lost';
+        : `export async function completeClaim(db, names, message, token) {
+  return (await markCompleted(db, names, message, token, majority)) ? 'completed' : 'lost';
 }`,
     },
     {
       notes: [releaseNote],
-      code: `export async function releaseClaim(db, message, token) {
+      code: `export async function releaseClaim(db, names, message, token) {
+  ${printCollection('keys')}
   const claim = { _id: readKey(message), claim_token: String(token) };
-  const { deletedCount } = await ${collection}.deleteOne(claim, majority);
+  const { deletedCount } = await collection.deleteOne(claim, majority);
   return deletedCount === 1 ? 'released' : 'lost';
 }`,
     },
@@ -166,13 +174,13 @@ const isFree = { $or: [isNew, hasExpired] };`,
 }
 
 function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[] {
-  const collection = `db.collection('${log.offsets.table}')`;
+  const collection = `db.collection(${printName('offsets')})`;
   const type = log.isNumeric ? 'BigInt' : 'String';
   return [
     printPartitionReader(log),
     {
       notes: [startNote, ...describeRegistration(log)],
-      code: `export async function addPartition(db, message) {
+      code: `export async function addPartition(db, names, message) {
   await ${collection}.updateOne(
     { _id: readPartition(message) },
     { $setOnInsert: { log_id: message.log_id, applied_offset: ${type}(message.offset) } },
@@ -182,7 +190,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
     },
     {
       notes: [`Returns applied_offset. ${describeResume(log)}`, ...log.assignmentNotes, describeMissingOffset(log)],
-      code: `export async function resumePartition(db, message) {
+      code: `export async function resumePartition(db, names, message) {
   const row = await ${collection}.findOne({ _id: readPartition(message) }, { readPreference: 'primary' });
   if (row === null) {
     throw new Error('${missingOffsetError[0]}' + readPartition(message) +
@@ -197,7 +205,7 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
     },
     {
       notes: [previousNote],
-      code: `async function moveOffset(db, message, options) {
+      code: `async function moveOffset(db, names, message, options) {
   ${checkOrder}
   const { matchedCount } = await ${collection}.updateOne(
     { _id: readPartition(message), log_id: String(message.log_id), applied_offset: ${type}(message.previous) },
@@ -216,16 +224,16 @@ function printOffsets(log: Log, keys: StoreKeys | undefined): readonly Snippet[]
 
 function printSchema({ keys, log }: Omit<StoreDesign, 'upgrade'>): Snippet {
   const statements = [
-    ...(log ? [`await db.createCollection('${log.offsets.table}');`] : []),
+    ...(log ? [`await db.createCollection(${printName('offsets')});`] : []),
     ...(keys
-      ? [`await db.collection('${keys.table}').createIndex({ expires_at: 1 }, { expireAfterSeconds: 0 });`]
+      ? [`await db.collection(${printName('keys')}).createIndex({ expires_at: 1 }, { expireAfterSeconds: 0 });`]
       : []),
   ];
   return {
     notes: [
       `Run once.${keys ? ' _id is the unique key. The TTL monitor removes expired keys about every minute.' : ''}`,
     ],
-    code: `export async function createSchema(db) {\n  ${statements.join('\n  ')}\n}`,
+    code: `export async function createSchema(db, names) {\n  ${statements.join('\n  ')}\n}`,
   };
 }
 
@@ -237,28 +245,32 @@ function printKeys(keys: StoreKeys, log: Log | undefined): readonly Snippet[] {
 const driverNotes = ['db is a Db of the Node.js driver, version 5.6 or later.', invalidKeyNote];
 
 /** The code for a design without an inbox, in which the dedup key is the primary key of the user's own document. */
-const buildRow = (row: KeyTable): Module => ({
-  notes: [
-    `${row.table} stands for your own collection. It must have the simple collation, and must not be a time series. If it is sharded, the shard key must be the same in every resend.`,
-    ...driverNotes,
-  ],
-  schema: [
-    {
-      notes: ['Run once, unless the collection exists. _id is always unique, so it needs no other index.'],
-      code: `export async function createSchema(db) {\n  await db.createCollection('${row.table}');\n}`,
-    },
-  ],
-  queries: [
-    majority,
-    printKeyReader(row),
-    {
-      notes: [
-        'fields are those of your document. Every unique index raises error 11000, so a lookup confirms the duplicate.',
-        ...listOutcomes('applied', 'duplicate'),
-      ],
-      code: `export async function insertRow(db, message, fields) {
+function buildRow(row: KeyTable): Module {
+  const names = printNameReader('collection', { rows: row.table });
+  return {
+    notes: [
+      'names.rows is your own collection. It must have the simple collation, and must not be a time series. If it is sharded, the shard key must be the same in every resend.',
+      ...driverNotes,
+    ],
+    schema: [
+      names,
+      {
+        notes: ['Run once, unless the collection exists. _id is always unique, so it needs no other index.'],
+        code: `export async function createSchema(db, names) {\n  await db.createCollection(${printName('rows')});\n}`,
+      },
+    ],
+    queries: [
+      names,
+      majority,
+      printKeyReader(row),
+      {
+        notes: [
+          'fields are those of your document. Every unique index raises error 11000, so a lookup confirms the duplicate.',
+          ...listOutcomes('applied', 'duplicate'),
+        ],
+        code: `export async function insertRow(db, names, message, fields) {
+  ${printCollection('rows')}
   const _id = readKey(message);
-  const collection = db.collection('${row.table}');
   try {
     await collection.insertOne({ ...fields, _id }, majority);
     return 'applied';
@@ -268,9 +280,10 @@ const buildRow = (row: KeyTable): Module => ({
     throw error;
   }
 }`,
-    },
-  ],
-});
+      },
+    ],
+  };
+}
 
 export const mongodbCode: StoreCode = {
   id: 'mongodb',
@@ -278,14 +291,18 @@ export const mongodbCode: StoreCode = {
   extension: 'mjs',
   describeBatch: describeMongodbBatch,
   buildRow,
-  build: ({ keys, log }) => ({
-    notes: driverNotes,
-    schema: [printSchema({ keys, log })],
-    queries: [
-      majority,
-      ...(keys?.withEffect === false ? [] : [transact]),
-      ...(log ? printOffsets(log, keys) : []),
-      ...(keys ? printKeys(keys, log) : []),
-    ],
-  }),
+  build: ({ keys, log }) => {
+    const names = printNameReader('collection', { keys: keys?.table, offsets: log?.offsets.table });
+    return {
+      notes: driverNotes,
+      schema: [names, printSchema({ keys, log })],
+      queries: [
+        names,
+        majority,
+        ...(keys?.withEffect === false ? [] : [transact]),
+        ...(log ? printOffsets(log, keys) : []),
+        ...(keys ? printKeys(keys, log) : []),
+      ],
+    };
+  },
 };

@@ -138,7 +138,11 @@ export function printStoreScript(
   const outbox = describeSide(plan, 'producer').map((lines) =>
     lines.map((line) => `${marks[store.extension]} ${line}`),
   );
-  return print([...schema, ...queries, ...outbox.map((lines) => ({ notes: [], code: lines.join('\n') }))]);
+  // A helper that both files of --directory need must be declared only once.
+  return print([
+    ...new Set([...schema, ...queries]),
+    ...outbox.map((lines) => ({ notes: [], code: lines.join('\n') })),
+  ]);
 }
 
 export function printStoreFiles(

@@ -1,6 +1,6 @@
 // Generates the Lua scripts that store dedup keys and claims in Redis or Valkey.
 import { countCharacters, listKeyColumns } from '../../model/inputs.ts';
-import { listKeyParts, listUnsetElements, listUnsetValues } from '../message-key.ts';
+import { isJsonArray, listKeyParts, listUnsetValues } from '../message-key.ts';
 import {
   describeLostClaim,
   listClaimOutcomes,
@@ -35,17 +35,16 @@ function printKeyCheck(keys: StoreKeys): string {
     "string.match(KEYS[1], '[^:]*$')",
     ...(others === '' ? [] : [`string.match(string.gsub(KEYS[1], '{[^}]+}:', '', 1), '^dedup:[^:]*:${others}')`]),
   ];
-  const checkParts = `for _, part in ipairs({${parts.join(',\n    ')}}) do
-  for _, unset in ipairs(${printStrings(listUnsetValues(keys))}) do
-    if part == unset then ${rejectKey} end
-  end
+  const checkParts = `local unset = {}
+for _, value in ipairs(${printStrings(listUnsetValues(keys))}) do unset[value] = true end
+for _, part in ipairs({${parts.join(',\n    ')}}) do
+  if unset[part] then ${rejectKey} end
 end`;
-  const elements = listUnsetElements(keys);
-  if (elements.length === 0) return checkParts;
+  if (!isJsonArray(keys)) return checkParts;
   return `${checkParts}
-local elements = string.gsub(KEYS[1], ' *[%[,%]] *', ',')
-for _, unset in ipairs(${printStrings(elements)}) do
-  if string.find(elements, ',' .. unset .. ',', 1, true) then
+for element in string.gmatch(KEYS[1], '[^%[,%]]+') do
+  element = string.match(element, '^ *(.-) *$')
+  if element ~= '' and unset[string.match(element, '^"(.*)"$') or element] then
     ${rejectKey}
   end
 end`;

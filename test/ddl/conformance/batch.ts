@@ -38,7 +38,8 @@ function describeKeys(it: TestAPI, database: BatchDatabase, flags: string): void
 
   it('keeps similar keys apart, and stores them as the insert for one message does', async () => {
     const { run, runSingly } = await installBatches(database, flags);
-    const keys = ['a', 'A', 'a ', ' ', 'ä', '😀', '😁', 'null', 'NULL', '"', '\\', "'", '{a,b}', '\n', '07', '7'];
+    // In an array literal of PostgreSQL, NULL is a keyword in any case.
+    const keys = ['a', 'A', 'a ', ' ', 'ä', '😀', '😁', 'Null', 'nULL', '"', '\\', "'", '{a,b}', '\n', '07', '7'];
     expect(await run(deliver(1, ...keys))).toEqual(range(1, keys.length));
     expect(await runSingly(deliver(20, ...keys, 'single-😀'))).toEqual([...keys.map(() => 'duplicate'), 'applied']);
     expect(await run(deliver(40, ...keys, 'single-😀', 7))).toEqual([]);
@@ -49,12 +50,12 @@ function describeKeys(it: TestAPI, database: BatchDatabase, flags: string): void
     const failing = [...deliver(1, 'a', 'a'), ...deliver(-1, 'b'), ...deliver(3, 'c')];
     await expect(run(failing)).rejects.toThrow(/constraint/i);
     expect(await runSingly(failing)).toEqual(['applied', 'duplicate', 'failed', 'applied']);
-    for (const [at, invalid] of ['', null, undefined].entries()) {
+    for (const [at, invalid] of ['', null, undefined, 'NULL'].entries()) {
       const batch = deliver(10 * (at + 1), `before-${at}`, invalid, invalid, `after-${at}`);
       await expect(run(batch)).rejects.toThrow(/constraint|null/i);
       expect(await runSingly(batch)).toEqual(['applied', 'invalid', 'invalid', 'applied']);
     }
-    expect(await listEffects()).toEqual([1, 3, 10, 13, 20, 23, 30, 33]);
+    expect(await listEffects()).toEqual([1, 3, 10, 13, 20, 23, 30, 33, 40, 43]);
   });
 }
 

@@ -29,6 +29,15 @@ export function testDeliveries(install: (flags?: string) => Promise<Consumer>): 
     expect(outcomes).toEqual(['applied', 'applied', 'duplicate', 'applied', 'applied']);
   });
 
+  test('never treats the word for a missing value as a duplicate', async () => {
+    const { deliver, readBalance } = await install();
+    // String(undefined), String.valueOf(null), var_export(null), str(None), tostring(nil), fmt.Sprint(nil), printf's %s
+    // of a null pointer, Number(undefined) and a missing value of pandas.
+    for (const message_key of ['undefined', 'null', 'NULL', 'None', 'nil', '<nil>', '(null)', 'NaN', 'nan'])
+      expect(await countOutcomes(2, () => deliver({ message_key })), message_key).toEqual({ invalid: 2 });
+    expect(await readBalance()).toBe(0);
+  });
+
   test.each(unsetKeys)('never treats an unset key as a duplicate: %s', async (_type, flags, set, unset) => {
     const { deliver, readBalance } = await install(flags);
     expect(await countOutcomes(3, () => deliver(unset))).toEqual({ invalid: 3 });

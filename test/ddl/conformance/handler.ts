@@ -55,7 +55,7 @@ export const unsetKeys: readonly (readonly [type: string, flags: string, set: Me
   ['nil UUID in the default key', '--peak 1x', { message_key: `${nilUuid}-1` }, { message_key: nilUuid }],
   ['nil UUID without hyphens', '--set inbox.key.type=text', { message_key: '000' }, { message_key: '0'.repeat(32) }],
   ['empty element', array, { message_key: String.raw`["stripe","a:\"\""]` }, { message_key: '["stripe",""]' }],
-  ['null element', array, { message_key: '["null", 0]' }, { message_key: '[null, "a:b"]' }],
+  ['null element', array, { message_key: '["nullable", 0]' }, { message_key: '[null, "a:b"]' }],
   ['nil element', array, { message_key: 'stripe/1' }, { message_key: `["stripe", "${nilUuid}"]` }],
   [
     'first part',
@@ -63,7 +63,15 @@ export const unsetKeys: readonly (readonly [type: string, flags: string, set: Me
     { key_1: 'a', key_2: 'b::c' },
     { key_1: nilUuid, key_2: 'b' },
   ],
-  ['missing', '--set inbox.key.type=text', { message_key: 'null' }, {}],
+  ['missing', '--set inbox.key.type=text', { message_key: 'Nil' }, {}],
+  ['word in an element', array, { message_key: '["NONE","a,,b"]' }, { message_key: '["stripe","undefined"]' }],
+  ['word as an element', array, { message_key: '["Nones",7]' }, { message_key: '["stripe", None]' }],
+  [
+    'word in a part',
+    '--set inbox.key.columns=[{type:\ttext},{type:\ttext}]',
+    { key_1: 'undefined-1', key_2: 'b' },
+    { key_1: 'undefined', key_2: 'b' },
+  ],
   [
     'uuid',
     '--set inbox.key.type=uuid',

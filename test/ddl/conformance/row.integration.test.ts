@@ -15,6 +15,8 @@ import { forms } from './sql.ts';
 for (const [server, form] of spreadOverServers(forms))
   describeSqlRow(server.name, server.dialect, () => openPool(server), [form]);
 
+const names = { rows: 'orders' };
+
 describe.each([
   [7, MongoClient],
   [5, MongoClient5],
@@ -22,12 +24,12 @@ describe.each([
   async function install(flags?: string, hasOtherIndex = false): Promise<Consumer> {
     const code = await importFiles(await writeFiles(describeInsert('mongodb', flags)));
     const { db, data } = openScratchDatabase(new Client(services.mongodb));
-    await call(code['createSchema'], db);
-    const rows = data.collection('your_table');
+    await call(code['createSchema'], db, names);
+    const rows = data.collection(names.rows);
     if (hasOtherIndex) await rows.createIndex({ amount: 1 }, { unique: true }, {});
     return {
       deliver: ({ amount = 1, ...message }) =>
-        Promise.resolve(call(code['insertRow'], db, message, { amount })).then(String, deadLetter),
+        Promise.resolve(call(code['insertRow'], db, names, message, { amount })).then(String, deadLetter),
       readBalance: () => rows.countDocuments(),
     };
   }
@@ -42,18 +44,18 @@ describe.each([
 describe('a unique key on DynamoDB on moto', () => {
   testRow(async (flags) => {
     const code = await importFiles(await writeFiles(describeInsert('dynamodb', flags)));
-    await createTable(code['createTable']);
+    await createTable(call(code['createTable'], names));
     return {
       deliver: async (message) => {
         try {
-          await send('PutItem', call(code['insertRow'], message, { amount: { N: '1' } }));
+          await send('PutItem', call(code['insertRow'], names, message, { amount: { N: '1' } }));
           return 'applied';
         } catch (error) {
           const exists = error instanceof Error && error.name === 'ConditionalCheckFailedException';
           return exists ? 'duplicate' : deadLetter(error);
         }
       },
-      readBalance: async () => (await send('Scan', { TableName: 'your_table' })).Items.length,
+      readBalance: async () => (await send('Scan', { TableName: names.rows })).Items.length,
     };
   });
 });

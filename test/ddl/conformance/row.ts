@@ -81,7 +81,7 @@ export function describeSqlRow(name: string, dialect: DdlDialect, open: () => Pr
       const { schema } = await print(describeInsert(dialect, `--set ${input}`));
       const isLeft = schema
         .replaceAll('\n-- ', ' ')
-        .includes('your handler must reject a key that is missing, empty or the nil UUID');
+        .includes('your handler must reject a key that is missing, empty, the nil UUID or a word');
       expect([isLeft, await deliver(unset)]).toEqual(dialect === 'mysql' ? [true, 'applied'] : [false, 'invalid']);
     });
   });

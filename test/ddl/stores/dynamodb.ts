@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { onTestFinished } from 'vitest';
 import { services } from '../../services.ts';
 import type { Handler } from '../conformance/handler.ts';
-import { call, deadLetter, importFiles, type TestStore } from './store.ts';
+import { call, deadLetter, importFiles, readEarlierNames, type TestStore } from './store.ts';
 
 const itemSchema = v.record(v.string(), v.record(v.string(), v.string()));
 const replySchema = v.object({
@@ -58,8 +58,11 @@ export const dynamodb: TestStore = {
   id: 'dynamodb',
   install: async (first) => {
     let [files, code] = [first, await importFiles(first)];
-    for (const name of ['createOffsetsTable', 'createKeysTable']) if (name in code) await createTable(code[name]);
-    if ('enableTtl' in code) await send('UpdateTimeToLive', code['enableTtl']);
+    // Up to 0.8.0, these exports were the requests themselves.
+    const build = (name: string) =>
+      typeof code[name] === 'function' ? call(code[name], readEarlierNames(files)) : code[name];
+    for (const name of ['createOffsetsTable', 'createKeysTable']) if (name in code) await createTable(build(name));
+    if ('enableTtl' in code) await send('UpdateTimeToLive', build('enableTtl'));
     await createTable({
       TableName: 'account',
       AttributeDefinitions: [{ AttributeName: 'id', AttributeType: 'S' }],
@@ -69,7 +72,13 @@ export const dynamodb: TestStore = {
     const attempt: Handler['run'] = async (name, message, { token, effect } = {}) => {
       const comment = new RegExp(`^// (\\w+)\\..*\\n(?://.*\\n)*export function ${name}\\(`, 'm');
       const action = comment.exec(files.read('consumer.queries.mjs'))?.[1] ?? '';
-      const request = call(code[name], message, token, effect && [{ Update: effects[effect] }]);
+      const request = call(
+        code[name],
+        readEarlierNames(files),
+        message,
+        token,
+        effect && [{ Update: effects[effect] }],
+      );
       const [success, rejection] = outcomes[name] ?? [];
       try {
         const { Item } = await send(action, request);
@@ -82,7 +91,7 @@ export const dynamodb: TestStore = {
         return outcome;
       }
     };
-    const findTable = () => v.parse(v.object({ TableName: v.string() }), code['createKeysTable']);
+    const findTable = () => v.parse(v.object({ TableName: v.string() }), build('createKeysTable'));
     const read = async (key: string) =>
       (await send('GetItem', { ...findTable(), Key: { message_key: { S: key } } })).Item;
     const readExpiry = async (item: v.InferOutput<typeof itemSchema> | undefined): Promise<number> => {

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { MongoClient } from 'mongodb';
 import { expect, onTestFinished } from 'vitest';
 import { services } from '../../services.ts';
-import { call, deadLetter, importFiles, type TestStore } from './store.ts';
+import { call, deadLetter, importFiles, readEarlierNames, type TestStore } from './store.ts';
 
 /** What the drivers have in common. */
 interface Client {
@@ -25,11 +25,10 @@ export const defineMongodb = (name: string, connect: () => Client): TestStore =>
   name,
   id: 'mongodb',
   install: async (files) => {
-    let code = await importFiles(files);
+    let [code, names] = [await importFiles(files), readEarlierNames(files)];
     const { db, data } = openScratchDatabase(connect());
-    await call(code['createSchema'], db);
-    const [table = 'none'] = /(?<=collection\(')\w+(?='\)\.createIndex)/.exec(files.read('consumer.schema.mjs')) ?? [];
-    const keys = data.collection<{ _id: string; expires_at?: Date; subject?: string }>(table);
+    await call(code['createSchema'], db, names);
+    const keys = data.collection<{ _id: string; expires_at?: Date; subject?: string }>(names?.['keys'] ?? 'none');
     const accounts = data.collection<{ balance: number }>('account');
     await accounts.insertOne({ balance: 0 });
     return {
@@ -39,7 +38,7 @@ export const defineMongodb = (name: string, connect: () => Client): TestStore =>
           if (effect === 'failing') throw new Error('the effect failed');
         };
         try {
-          return String(await call(code[exported], db, message, token, effect && applyEffect));
+          return String(await call(code[exported], db, names, message, token, effect && applyEffect));
         } catch (error) {
           return deadLetter(error);
         }
@@ -56,7 +55,7 @@ export const defineMongodb = (name: string, connect: () => Client): TestStore =>
         return () => keys.findOne({ _id });
       },
       deploy: async (other) => {
-        code = await importFiles(other);
+        [code, names] = [await importFiles(other), readEarlierNames(other)];
       },
     };
   },

@@ -8,7 +8,7 @@ import { describeInsert } from '../conformance/row.ts';
 import { writeFiles, type Written } from '../write-files.ts';
 import { createTable, send } from './dynamodb.ts';
 import { openScratchDatabase } from './mongodb.ts';
-import { call, importFiles } from './store.ts';
+import { call, importFiles, readEarlierNames } from './store.ts';
 import { redisStores, releasedStores } from './stores.ts';
 
 // Each test stores keys with the code that a release printed, and then runs the current code on the same data.
@@ -92,25 +92,30 @@ test.each(installations.filter(({ id }) => id !== 'redis'))(
 const importUniqueKey = async (store: string, release: string) => ({
   released: await importFiles(readReleased(store, 'unique-key', release)),
   current: await importFiles(await writeFiles(describeInsert(store))),
+  names: readEarlierNames(await writeFiles(describeInsert(store))),
 });
 
 describe.each(['58a444e', '35b5c4e'])('the unique keys that %s stored', (release) => {
   test('are duplicates in MongoDB', async () => {
-    const { released, current } = await importUniqueKey('mongodb', release);
+    const { released, current, names } = await importUniqueKey('mongodb', release);
     const { db } = openScratchDatabase(new MongoClient(services.mongodb));
     const insert = (count: number, code: typeof current) =>
-      countOutcomes(count, async (next) => String(await call(code['insertRow'], db, next, {})));
+      countOutcomes(count, async (next) =>
+        String(await call(code['insertRow'], db, code === current ? names : undefined, next, {})),
+      );
     await call(released['createSchema'], db);
     expect(await insert(5, released)).toEqual({ applied: 5 });
     expect(await insert(8, current)).toEqual({ duplicate: 5, applied: 3 });
   });
 
   test('are duplicates in DynamoDB on moto', async () => {
-    const { released, current } = await importUniqueKey('dynamodb', release);
+    const { released, current, names } = await importUniqueKey('dynamodb', release);
     await createTable(released['createTable']);
     await send('PutItem', call(released['insertRow'], message, {}));
-    await expect(send('PutItem', call(current['insertRow'], message, {}))).rejects.toThrow('ConditionalCheckFailed');
-    await send('PutItem', call(current['insertRow'], { message_key: 'order-2' }, {}));
+    await expect(send('PutItem', call(current['insertRow'], names, message, {}))).rejects.toThrow(
+      'ConditionalCheckFailed',
+    );
+    await send('PutItem', call(current['insertRow'], names, { message_key: 'order-2' }, {}));
     expect((await send('Scan', { TableName: 'your_table' })).Items).toHaveLength(2);
   });
 });

@@ -29,6 +29,15 @@ export async function importFiles({ folder }: Written): Promise<Readonly<Record<
 export const call = (exported: unknown, ...args: readonly unknown[]): unknown =>
   v.parse(v.function(), exported)(...args.filter((arg) => arg !== undefined));
 
+/** The names in the comments of the code, under which earlier releases stored their data. */
+export function readEarlierNames({ read }: Written): Readonly<Record<string, string>> | undefined {
+  const comments = read('consumer.queries.mjs').replaceAll('\n// ', ' ');
+  const [, names] = /Unless you edited them, they are \{(.*?)\}/.exec(comments) ?? [];
+  return names === undefined
+    ? undefined
+    : Object.fromEntries(Array.from(names.matchAll(/(\w+): '(\w+)'/g), ([, role, name]) => [role, name]));
+}
+
 /** The comments say to dead-letter a message after INVALID_KEY, which Redis puts at the start of its error. */
 export function deadLetter(error: unknown): string {
   const code = error instanceof Error ? ('code' in error ? error.code : error.message.split(' ')[0]) : undefined;
