@@ -10,6 +10,7 @@ export const slow: readonly string[] = [
   'cli/commands/{check-configuration,check-modules,check-revision,check-routes,check-skipped,check-stages,queue-behind-sender,sensitivity,settings,solve,solve-cost,store-figures,sweep}',
   'cli/help/{hostile-names,suggestions}',
   'cli/output/{broken-output.built,overwriting,save-profile,spared-inputs}',
+  'cli/parsing/passwords',
   'cli/profile/{impossible-values,native-settings,short-names}',
   'ddl/{claims,command,instructions,key-advice,mergeable,outbox,pglite,printed,replacement,row,short}',
   'ddl/conformance/pglite',

@@ -19,8 +19,16 @@ export type FlagGroup =
   | 'Sweep'
   | 'Output';
 
+interface Argument {
+  /**
+   * The command gets the value with its password, as the address of a server needs. It must then keep that password out
+   * of its reports.
+   */
+  readonly isVerbatim?: true;
+}
+
 /** A yargs option, extended with the metadata that help, completion and error messages need. */
-export interface Flag extends Options {
+export interface Flag extends Options, Argument {
   readonly group: FlagGroup;
   /** The description that `--help` prints. */
   readonly describe: string;
@@ -52,7 +60,7 @@ export interface Flag extends Options {
 export type Arguments = Readonly<Record<string, unknown>>;
 
 /** A positional argument. All are declared optional to yargs, so that each command reports a missing one itself. */
-export interface Positional extends PositionalOptions {
+export interface Positional extends PositionalOptions, Argument {
   readonly describe: string;
 }
 

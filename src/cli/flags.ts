@@ -153,6 +153,7 @@ export const fromFlag = {
       'Read configuration or SQL migrations: a file, directory, glob or database URL. Append #NAME to select a queue. Repeatable.',
     brief: 'Read configuration files or SQL migrations',
     example: 'infra/queue.tf',
+    isVerbatim: true,
   },
   table: {
     type: 'string',
@@ -273,10 +274,7 @@ export const forceFlag = {
 const overwriteFlag = {
   force: {
     ...forceFlag.force,
-    needs: {
-      text: 'a file to write',
-      isMet: ({ output, write, directory }) => (output ?? write ?? directory) !== undefined,
-    },
+    needs: { text: 'a report to write', isMet: ({ output, directory }) => (output ?? directory) !== undefined },
     isHarmless: true,
   },
 } as const satisfies Record<string, Flag>;

@@ -20,6 +20,8 @@ export interface ReportArguments extends LayoutArguments {
   /** A single file replaces standard output. A list of files is written in addition to standard output. */
   readonly output?: string | readonly string[] | undefined;
   readonly force?: boolean | undefined;
+  /** The profile that the command saves values to. */
+  readonly write?: string | undefined;
 }
 
 /**
@@ -55,7 +57,8 @@ export async function runReport<Kind extends DocumentKind, Input>(
   for (const [index, { format, output }] of targets.entries()) {
     const layout = layouts[index];
     if (layout === undefined) continue;
-    if (output.replacedText !== undefined) await checkReplacement?.(document, output.replacedText);
+    const replacedText = checkReplacement && output.readReplacedText?.();
+    if (replacedText !== undefined) await checkReplacement?.(document, replacedText);
     const text = await (await loadRenderer(kind, format))(document, layout);
     // A file gets a signature, if its format has one, so that a later run can recognize and replace the file.
     output.write(
@@ -104,13 +107,16 @@ interface ReportTarget {
 /** Opens each output that `--output` names, and determines its format. */
 async function openTargets(
   kind: DocumentKind,
-  { format, output, force }: ReportArguments,
+  { format, output, force, write }: ReportArguments,
   io: Io,
 ): Promise<readonly ReportTarget[]> {
   const defaultFormat = format ?? listFormatNames(kind)[0] ?? 'text';
   const open = (file: string | undefined, explicitFormat = format): ReportTarget => {
     const report = { kind, format: explicitFormat ?? formatOfFile(kind, file ?? '') ?? defaultFormat };
-    return { format: report.format, output: openOutput(file, io, { force, format: explicitFormat, report }) };
+    return {
+      format: report.format,
+      output: openOutput(file, io, { force, format: explicitFormat, report, updatedProfile: write }),
+    };
   };
   if (output === undefined || (typeof output === 'string' && !hasFormatPrefix(kind, output))) return [open(output)];
   const targets = (await import('./output/targets.ts')).readTargets(kind, [output].flat(), io);

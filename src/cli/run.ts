@@ -4,6 +4,7 @@ import { version } from '../version.ts';
 import { completionRequest } from './command.ts';
 import type { Io } from './io.ts';
 import { findCommandName, printHelpOrVersion, runCommand, withDefaultCommand } from './parsing/parser.ts';
+import { type CommandLine, maskArguments } from './parsing/passwords.ts';
 import { restoreHyphens } from './parsing/shorthands.ts';
 import { type ExitCode, exitCodes } from './verdict.ts';
 import { EnvironmentError } from '../errors/environment-error.ts';
@@ -14,7 +15,7 @@ import { EnvironmentError } from '../errors/environment-error.ts';
  */
 export async function run(argv: readonly string[], io: Io): Promise<ExitCode> {
   try {
-    return await dispatch(restoreHyphens(argv), io);
+    return await dispatch(maskArguments(restoreHyphens(argv), io.cwd), io);
   } catch (error) {
     if (error instanceof InputError) {
       io.stderr.write(`${error.message}\n`);
@@ -36,7 +37,7 @@ export async function run(argv: readonly string[], io: Io): Promise<ExitCode> {
   }
 }
 
-async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
+async function dispatch({ words: argv, originals }: CommandLine, io: Io): Promise<ExitCode> {
   if (argv.length === 0) {
     const { renderOverview } = await import('./help/help.ts');
     io.stderr.write(renderOverview(io.stderr));
@@ -48,9 +49,9 @@ async function dispatch(argv: readonly string[], io: Io): Promise<ExitCode> {
     io.stdout.write((await complete(argv.slice(1))).map((word) => `${word}\n`).join(''));
     return exitCodes.fine;
   }
-  const commandLine = withDefaultCommand(argv);
-  const name = await findCommandName(commandLine);
-  if (name !== undefined) return (await runCommand(name, commandLine, io)) ?? exitCodes.fine;
+  const words = withDefaultCommand(argv);
+  const name = await findCommandName(words);
+  if (name !== undefined) return (await runCommand(name, { words, originals }, io)) ?? exitCodes.fine;
   await printHelpOrVersion(argv, io);
   return exitCodes.fine;
 }

@@ -1,4 +1,5 @@
 import type { InputLocation } from './location.ts';
+import { hidePassword } from './password.ts';
 
 /** One error in the user's input. The inherited `place` names the flag, or the file and key, that has the error. */
 export interface Fault extends InputLocation {
@@ -26,9 +27,19 @@ export class InputError extends Error {
   readonly faults: readonly Fault[];
 
   constructor(faults: readonly Fault[]) {
-    super(printFaults(faults));
-    this.faults = faults;
+    const masked = faults.map(maskFault);
+    super(printFaults(masked));
+    this.faults = masked;
   }
+}
+
+/** Hides a password in a value from a profile, a caller of the library, or an argument that the CLI passes on verbatim. */
+function maskFault(fault: Fault): Fault {
+  const { place, given, message } = fault;
+  const masked = { ...fault, place: hidePassword(place) };
+  if (given === undefined) return masked;
+  const shown = hidePassword(given);
+  return shown === given ? masked : { ...masked, given: shown, message: message.split(given).join(shown) };
 }
 
 function printFaults(faults: readonly Fault[]): string {

@@ -8,6 +8,8 @@ type Search = Omit<GlobOptions, 'cwd' | 'absolute'>;
 /** On Windows a backslash separates directories. Elsewhere it escapes a character of the pattern. */
 export const toPattern = (operand: string, { sep }: PlatformPath = nativePath): string => operand.replaceAll(sep, '/');
 
+export const hasProfileExtension = (file: string): boolean => /\.(?:ya?ml|json)$/i.test(file);
+
 export const isGlob = (operand: string): boolean => isDynamicPattern(toPattern(operand));
 
 /** The results of a glob always have slashes. They are sorted first, so that their order is the same everywhere. */

@@ -61,6 +61,8 @@ export function profileSources(cwd: string, filesRead?: Set<string>): ProfileSou
   };
 }
 
+export const isUrl = (path: string): boolean => /^[a-z][\w+:]+:\/\//i.test(path);
+
 /**
  * Reads a profile file. The returned name is relative to `cwd` if the file is inside that directory.
  * @param filesRead Collects the real path of the file.
@@ -74,8 +76,7 @@ export function readProfile(
   filesRead?: Set<string>,
   presetPrefix = '--preset ',
 ): ProfileText {
-  // Reject a URL separately, because a "missing file" error would print any password in it.
-  if (/^[a-z][\w+:]+:\/\//i.test(path)) {
+  if (isUrl(path)) {
     throw new InputError([{ place: 'PROFILE', message: 'is a URL. To read a database, use --from URL.' }]);
   }
   const absolutePath = resolve(cwd, path);

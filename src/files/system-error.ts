@@ -1,15 +1,13 @@
+import { getSystemErrorMap } from 'node:util';
+
+/** Where the words of Node.js are less clear, or it has none. */
 const reasons: Readonly<Record<string, string>> = {
-  ENOENT: 'no such file or directory',
   ENOTDIR: 'a path component is not a directory',
   EISDIR: 'it is a directory',
-  EACCES: 'permission denied',
   EPERM: 'permission denied',
   EROFS: 'the file system is read-only',
-  ENOSPC: 'no space left on device',
   EDQUOT: 'disk quota exceeded',
-  EPIPE: 'broken pipe',
   EIO: 'input/output error',
-  ENXIO: 'no such device or address',
   ENAMETOOLONG: 'the name is too long',
   ELOOP: 'too many levels of symbolic links',
   ETXTBSY: 'it is a running program',
@@ -17,13 +15,13 @@ const reasons: Readonly<Record<string, string>> = {
 };
 
 /**
- * Describes an operating system error for a message: `permission denied`. An unlisted code is returned as it is.
+ * Describes an operating system error for a message: `permission denied`. An unknown code is returned as it is.
  * @throws the error itself if it is not an operating system error.
  */
 export function describeSystemError(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? String(error.code) : undefined;
   if (code === undefined || !(code in reasons || /^E[A-Z0-9]+$/.test(code))) throw error;
-  return reasons[code] ?? code;
+  return reasons[code] ?? new Map(getSystemErrorMap().values()).get(code) ?? code;
 }
 
 /** Whether `error` is a Node.js system error with this code, such as `ENOENT`. */

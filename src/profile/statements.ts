@@ -251,11 +251,7 @@ class StatementReader {
         path === 'from' && item.kind === 'empty' ? ". A value that starts with # needs quotes: '#staging'" : '';
       for (const found of result.problems) {
         const problem = { ...found, message: found.message + hint };
-        // Omit a URL from the error, because it can contain a password.
-        const { given = '', ...withoutValue } = problem;
-        this.#faults.add(item.position, () =>
-          this.#createFault(path, given.includes('://') ? withoutValue : problem, item, example),
-        );
+        this.#faults.add(item.position, () => this.#createFault(path, problem, item, example));
       }
       return [];
     });

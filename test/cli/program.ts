@@ -11,7 +11,8 @@ export interface Outcome {
 
 /** The world that a run in memory sees. */
 export interface World {
-  readonly stdin?: string | Uint8Array;
+  /** A function is called when the command reads it, and so can change files during a run. */
+  readonly stdin?: string | Uint8Array | (() => string);
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
   /** Whether standard output is a terminal, and how wide it is. */
@@ -50,6 +51,6 @@ export async function runInMemory(argv: readonly string[], world: World = {}): P
   return { code, stdout, stderr };
 }
 
-async function* pieces(content: string | Uint8Array): AsyncIterable<Uint8Array> {
-  yield* await Promise.resolve([Buffer.from(content)]);
+async function* pieces(content: NonNullable<World['stdin']>): AsyncIterable<Uint8Array> {
+  yield* await Promise.resolve([Buffer.from(typeof content === 'function' ? content() : content)]);
 }

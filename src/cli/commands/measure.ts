@@ -53,6 +53,7 @@ const storeFlags = {
     describe: 'Database to measure: pglite, postgres://…, mysql://…, redis://…, valkey://… or sqlite:FILE.',
     example: 'postgres://user@localhost/app',
     defaultDescription: 'pglite',
+    isVerbatim: true,
   },
   timeout: {
     type: 'string',
@@ -218,12 +219,13 @@ async function measureWithProgress(request: Request, io: Io): Promise<Measuremen
 
 /**
  * Opens the profile of `--write`, and returns a function that saves the measured row size to it. Opening it up front
- * reports an unwritable file before any rows are loaded.
+ * reports an unwritable file before any rows are loaded. It is read again then, so that edits made meanwhile are kept.
  */
 function openProfileWriter(file: string, io: Io): (calibration: Calibration) => Verdict {
   const target = openOutput(file, io, { editsInPlace: true, flag: '--write' });
-  const profile = readProfile(file, io.cwd);
+  readProfile(file, io.cwd);
   return (calibration) => {
+    const profile = readProfile(file, io.cwd);
     const { bytesPerRow, derivation, warnings } = calibration;
     target.write(writeRowSize(profile.name, profile.text, calibration));
     const updateMessage = `Updated row-size in ${profile.name} to ${bytesPerRow.toFixed(1)} B: ${derivation}.`;

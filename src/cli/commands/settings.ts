@@ -1,4 +1,4 @@
-import { lstatSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { InputError, isProfile, noSources, type ProfileText } from '../../profile/index.ts';
@@ -28,6 +28,7 @@ export const settings = command({
       type: 'string',
       array: true,
       describe: 'Files, directories, globs, or - for standard input. FILE#NAME selects a queue, client or environment.',
+      isVerbatim: true,
     },
   },
   flags: {
@@ -60,19 +61,10 @@ export const settings = command({
         document: 'settings',
         read: async () => {
           if (args.PATH === undefined || args.PATH.length === 0) throw new InputError([missingPathError]);
-          rejectNamedPipe(args.write, io.cwd);
-          const profile = args.force === true ? undefined : readExistingProfile(args.write, io.cwd);
-          const target =
-            args.write === undefined
-              ? undefined
-              : openOutput(args.write, io, { force: args.force, editsInPlace: profile !== undefined, flag: '--write' });
+          const write = args.write === undefined ? undefined : openProfileWriter(args.write, io);
           const settingsFiles = await new Configuration(args, io, noSources).read(args.PATH);
           for (const note of settingsFiles.absenceNotes) io.stderr.write(`${note}\n`);
-          const settingsToSave = selectCommonSettings(settingsFiles.reading);
-          target?.write(
-            profile === undefined ? renderNewProfile(settingsToSave) : await updateProfile(profile, settingsToSave, io),
-          );
-          return { ...settingsFiles, isUpdated: profile !== undefined };
+          return { ...settingsFiles, isUpdated: (await write?.(selectCommonSettings(settingsFiles.reading))) === true };
         },
         compute: ({ reading, unread }) => buildSettingsDocument(reading, unread, version),
         verdict: ({ findings }, { isUpdated, reading }) => {
@@ -109,7 +101,7 @@ function selectCommonSettings(reading: SettingsReading): SettingsReading {
 /** The files that a profile reads through its `from` key. An error in that key is ignored here; `plan` reports it. */
 async function listFromFiles(profile: ProfileText, io: Io): Promise<readonly string[]> {
   try {
-    const { hashes } = await new Configuration({}, io, profileSources(io.cwd)).read([], { profile });
+    const { hashes } = await new Configuration({}, io, profileSources(io.cwd, io.filesRead)).read([], { profile });
     return [...hashes.keys()];
   } catch (error) {
     if (error instanceof InputError) return [];
@@ -118,38 +110,56 @@ async function listFromFiles(profile: ProfileText, io: Io): Promise<readonly str
 }
 
 /**
- * Returns the text of the profile with the settings merged in. Values from files that the profile already reads through
- * its `from` key are not copied, because a copy would override every later edit to those files.
+ * Leaves out the values from files that the profile already reads through its `from` key, because a copy would override
+ * every later edit to those files.
  */
-async function updateProfile(profile: ProfileText, reading: SettingsReading, io: Io): Promise<string> {
+async function omitFollowedValues(profile: ProfileText, reading: SettingsReading, io: Io): Promise<SettingsReading> {
   const fromFiles = await listFromFiles(profile, io);
   const layer = new Map(
     [...reading.layer].filter(([, { origin }]) => origin.kind !== 'setting' || !fromFiles.includes(origin.file)),
   );
   if (layer.size < reading.layer.size)
     io.stderr.write(`Not copied: the values that ${profile.name} already reads through its key "from".\n`);
-  return updateProfileText(profile, { ...reading, layer });
+  return { ...reading, layer };
 }
 
-/** Rejects a named pipe as the `--write` target, because opening one blocks until it has a reader. */
-function rejectNamedPipe(file: string | undefined, cwd: string): void {
-  if (file === undefined || lstatSync(resolve(cwd, file), { throwIfNoEntry: false })?.isFIFO() !== true) return;
-  throw new InputError([
-    { place: `--write ${file}`, message: 'is a named pipe', expected: 'a regular file, or - for standard output' },
-  ]);
+/**
+ * Opens the file of `--write`. The returned function merges the settings into the profile as it is at that moment, or
+ * creates one, and tells whether the profile existed.
+ */
+function openProfileWriter(file: string, io: Io): (reading: SettingsReading) => Promise<boolean> {
+  const target = openOutput(file, io, { editsInPlace: true, flag: '--write' });
+  readExistingProfile(file, io.cwd);
+  return async (reading) => {
+    const before = readExistingProfile(file, io.cwd);
+    const settingsToSave = before === undefined ? reading : await omitFollowedValues(before, reading, io);
+    // Reading the files under `from` takes time too.
+    const profile = readExistingProfile(file, io.cwd);
+    target.write(profile === undefined ? renderNewProfile(settingsToSave) : updateProfileText(profile, settingsToSave));
+    return profile !== undefined;
+  };
 }
 
-/** Reads the `--write` target if it exists and is a profile. Such a file is updated instead of replaced. */
-function readExistingProfile(file: string | undefined, cwd: string): ProfileText | undefined {
-  if (
-    file === undefined ||
-    file === '-' ||
-    statSync(resolve(cwd, file), { throwIfNoEntry: false })?.isFile() !== true
-  ) {
-    return undefined;
-  }
+/**
+ * Reads the profile in the file of `--write`. Undefined if the file is missing or empty.
+ * @throws InputError if it holds anything else, or is a named pipe, whose opening would block until it has a reader.
+ */
+function readExistingProfile(file: string, cwd: string): ProfileText | undefined {
+  const place = `--write ${file}`;
+  const stats = file === '-' ? undefined : statSync(resolve(cwd, file), { throwIfNoEntry: false });
+  if (stats?.isFIFO() === true)
+    throw new InputError([{ place, message: 'is a named pipe', expected: 'a regular file, or - for standard output' }]);
+  if (stats?.isFile() !== true || stats.size === 0) return undefined;
   const profile = readProfile(file, cwd);
-  return isProfile(profile) ? profile : undefined;
+  // A file without settings gives a profile that has only comments.
+  if (isProfile(profile) || !/^[ \t]*[^#\s]/m.test(profile.text)) return profile;
+  throw new InputError([
+    {
+      place,
+      message: 'cannot be written: the file exists and is not a profile',
+      expected: 'a profile, or a new file',
+    },
+  ]);
 }
 
 /**

@@ -4,7 +4,7 @@ import { decodeText } from '../../files/text.ts';
 import { expandOperand, findMatches } from '../../files/operands.ts';
 import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
-import { displayName, readProfile } from '../../files/profile-files.ts';
+import { displayName, isUrl, readProfile } from '../../files/profile-files.ts';
 import type { Io } from '../io.ts';
 import { labelSource } from '../../tools/connections/database-url.ts';
 import type { Configuration } from '../profile/settings-files.ts';
@@ -24,7 +24,7 @@ export interface FleetMembers {
 
 const presetPrefix = 'preset:';
 const globOptions = { ignore: ['**/node_modules/**', '**/.git/**'], followSymbolicLinks: false };
-const directoryOptions = { ...globOptions, pattern: '**/*.{yaml,yml,json}' };
+const directoryOptions = { ...globOptions, pattern: '**/*.{yaml,yml,json}', caseSensitiveMatch: false };
 
 /** A directory or glob with more files than this is assumed to be a mistake, such as the root of a disk. */
 const maxProfiles = 50_000;
@@ -63,6 +63,8 @@ function expandToMembers(
   const isNotOutput = ({ name }: FleetMember): boolean => !skippedPaths.has(resolve(cwd, name));
   if (operand === '-') return [{ name: 'standard input', kind: 'standard input' }];
   if (operand.startsWith(presetPrefix)) return [{ name: operand, kind: 'preset' }];
+  // Reading it says how to pass a URL.
+  if (isUrl(operand)) return [{ name: operand, kind: 'file' }];
   const found = expandOperand(operand, cwd, { directory: directoryOptions, glob: globOptions });
   if (found.kind === 'file') return [{ name: displayName(found.path, cwd), kind: 'file' }];
   return selectProfiles(found.root, found.paths, exclusions, cwd).filter(isNotOutput);

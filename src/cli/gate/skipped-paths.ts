@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { sanitizeLine } from '../../errors/input-error.ts';
-import { findMatches } from '../../files/operands.ts';
+import { findMatches, hasProfileExtension } from '../../files/operands.ts';
 import { hasCode } from '../../files/system-error.ts';
 
 const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
@@ -12,7 +12,7 @@ export function describeSkipped(operands: readonly string[], cwd: string): reado
   const named = paths.map((path) => realpathSync(path) + sep);
   const hidesProfiles = (link: string): boolean =>
     existsSync(link) &&
-    (/\.(?:ya?ml|json)$/.test(link) || isDirectory(link)) &&
+    (hasProfileExtension(link) || isDirectory(link)) &&
     !named.some((path) => (realpathSync(link) + sep).startsWith(path));
   const note = (path: string, reason: string): string => sanitizeLine(`Not checked: ${relative(cwd, path)} ${reason}.`);
   return paths

@@ -3,14 +3,16 @@ import {
   closeSync,
   constants,
   copyFileSync,
+  lstatSync,
   openSync,
+  readlinkSync,
   realpathSync,
   renameSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { Chalk } from 'chalk';
 import { InputError } from '../../errors/input-error.ts';
 import { type Layout, toSingleLine } from '../../report/text/wrap.ts';
@@ -37,7 +39,7 @@ export interface Output {
    * The current text of the file, without its signature. Undefined for a new file, or with `force` or
    * `editsInPlace`.
    */
-  readonly replacedText?: string | undefined;
+  readonly readReplacedText?: () => string | undefined;
   /** Only standard output can use the colours and width of the terminal. */
   readonly isStandardOutput: boolean;
 }
@@ -48,6 +50,8 @@ export interface OutputOptions {
   readonly force?: boolean | undefined;
   /** The command edits the file in place, so it may overwrite the file even if that is an input of this run. */
   readonly editsInPlace?: boolean;
+  /** The profile that the same command saves values to, and which this output must therefore not replace. */
+  readonly updatedProfile?: string | undefined;
   /** The flag that named the file, for error messages. Default: `--output`. */
   readonly flag?: OutputFile['flag'];
   /** With an explicit format, any file extension is accepted. */
@@ -66,45 +70,51 @@ export function rejectUnsupportedFormat(file: string, kind: DocumentKind | undef
 }
 
 /**
- * Opens an output file, or standard output if `file` is undefined or `-`. Call this before doing any work.
+ * Opens an output file, or standard output if `file` is undefined or `-`. Call this before doing any work. The file is
+ * examined again when it is written, because the user may have saved it meanwhile.
  * @throws InputError if the file cannot be written.
  */
 export function openOutput(
   file: string | undefined,
   io: Io,
-  { force = false, editsInPlace = false, flag = '--output', format, report }: OutputOptions = {},
+  { force = false, editsInPlace = false, flag = '--output', format, report, updatedProfile }: OutputOptions = {},
 ): Output {
   if (file === undefined || file === '-') {
     return { write: io.stdout.write, check: () => undefined, isStandardOutput: true };
   }
   if (flag === '--output' && format === undefined) rejectUnsupportedFormat(file, report?.kind);
   const outputFile = { flag, file };
-  const path = tryFileOperation(outputFile, () => resolveLink(resolve(io.cwd, file)));
-  const existingStats = tryFileOperation(outputFile, () => statIfExists(path));
-  if (existingStats?.isDirectory() === true) throw createWriteError(outputFile, 'it is a directory', 'a file name');
-  const writer = existingStats === undefined || existingStats.isFile() ? atomicWriter : directWriter;
-  tryFileOperation(outputFile, () => writer.check(path));
-  const isProtected = !force && !editsInPlace && existingStats?.isFile() === true && existingStats.size > 0;
-  // Generated files carry a signature, which shows whether dedup-planner wrote the file and whether it was edited.
-  const signature = isProtected ? tryFileOperation(outputFile, () => readSignedFile(path)) : undefined;
-  const check = (): void => {
-    if (editsInPlace) return;
-    if (io.filesRead.has(path)) throw createWriteError(outputFile, 'it is an input of this command', 'another file');
+  const locate = (name: string): string => tryFileOperation(outputFile, () => resolveLinks(resolve(io.cwd, name)));
+  const examine = (): Destination => {
+    const path = locate(file);
+    const stats = tryFileOperation(outputFile, () => statIfExists(path));
+    if (stats?.isDirectory() === true) throw createWriteError(outputFile, 'it is a directory', 'a file name');
+    const isProtected = !force && !editsInPlace && stats?.isFile() === true && stats.size > 0;
+    return {
+      path,
+      writer: stats === undefined || stats.isFile() ? atomicWriter : directWriter,
+      readSigned: () => (isProtected ? tryFileOperation(outputFile, () => readSignedFile(path)) : undefined),
+    };
+  };
+  const check = ({ path, readSigned }: Destination): Signed | undefined => {
+    if (!editsInPlace && io.filesRead.has(path))
+      throw createWriteError(outputFile, 'it is an input of this command', 'another file');
+    const signature = readSigned();
     const overwriteError = signature && findOverwriteError(signature, report);
     if (overwriteError !== undefined) throw createWriteError(outputFile, overwriteError, 'another name, or --force');
+    return signature;
   };
-  // Earlier releases and shell redirections leave no checksum, so edits cannot be detected. Rejecting such a file would
-  // break the CI jobs that regenerate it, so it is backed up if the new text differs.
-  const mayLoseEdits = (text: string): boolean =>
-    signature?.state === 'unchecked' &&
-    report !== undefined &&
-    invitesEdits(report) &&
-    signature.body !== readSignature(text).body;
+  const first = examine();
+  if (updatedProfile !== undefined && first.path === locate(updatedProfile))
+    throw createWriteError(outputFile, 'it is the profile of --write', 'another file');
+  tryFileOperation(outputFile, () => first.writer.check(first.path));
   return {
     write: (text) => {
-      check();
+      const destination = examine();
+      const { path, writer } = destination;
+      const signature = check(destination);
       try {
-        if (mayLoseEdits(text)) {
+        if (mayLoseEdits(signature, report, text)) {
           const note = `${file} had no checksum to show whether it was edited, so a copy is in ${relative(io.cwd, backUp(path))}.`;
           io.stderr.write(`${toSingleLine(note)}\n`);
         }
@@ -113,11 +123,29 @@ export function openOutput(
         throw new EnvironmentError(`${flag} ${file}: cannot be written: ${describeSystemError(error)}`);
       }
     },
-    check,
+    check: () => void check(examine()),
     isStandardOutput: false,
-    replacedText: signature?.body,
+    readReplacedText: () => examine().readSigned()?.body,
   };
 }
+
+/** What an output's name refers to at one moment. */
+interface Destination {
+  readonly path: string;
+  readonly writer: Writer;
+  /** Whether dedup-planner wrote the file, and whether it was edited. Undefined if any content may be replaced. */
+  readonly readSigned: () => Signed | undefined;
+}
+
+/**
+ * Earlier releases and shell redirections leave no checksum, so edits cannot be detected. Rejecting such a file would
+ * break the CI jobs that regenerate it, so it is backed up if the new text differs.
+ */
+const mayLoseEdits = (signature: Signed | undefined, report: Report | undefined, text: string): boolean =>
+  signature?.state === 'unchecked' &&
+  report !== undefined &&
+  invitesEdits(report) &&
+  signature.body !== readSignature(text).body;
 
 /** The reason why `report` must not replace a file, if there is one. */
 function findOverwriteError({ state, contents }: Signed, report: Report | undefined): string | undefined {
@@ -177,9 +205,12 @@ function makeTemporaryPath(path: string): string {
   return join(dirname(path), `.dedup-planner-${process.pid}-${process.hrtime.bigint()}`);
 }
 
-/** Resolves symbolic links, so that writing replaces the link's target and not the link itself. */
-function resolveLink(path: string): string {
-  return statIfExists(path) === undefined ? path : realpathSync(path);
+/** Resolves symbolic links, so that writing replaces or creates the link's target and not the link itself. */
+export function resolveLinks(path: string): string {
+  if (statIfExists(path) !== undefined) return realpathSync(path);
+  const directory = realpathSync(dirname(path));
+  const isLink = lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+  return isLink ? resolveLinks(resolve(directory, readlinkSync(path))) : join(directory, basename(path));
 }
 
 function statIfExists(path: string) {

@@ -1,7 +1,7 @@
 // Saves the inputs of a `plan` run as a profile. Values that the planner chose, such as the design, are pinned: written
 // to the file as stated values, so that a later release cannot choose differently.
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, relative, resolve, sep } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
 import { extractBudgetStatements } from '../../gate/index.ts';
@@ -12,7 +12,7 @@ import { listPins } from '../../profile/pins.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Io } from '../io.ts';
 import type { ReportArguments } from '../report-steps.ts';
-import { openOutput } from './output.ts';
+import { openOutput, resolveLinks } from './output.ts';
 import { type Draft, printDraft } from './profile-draft.ts';
 import { nameKey } from '../../profile/input-names.ts';
 
@@ -43,8 +43,9 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
       ]);
   };
   const write = (profile: Profile): readonly string[] => {
+    check();
     // Resolve symbolic links, because the path of the price file is read relative to the profile's real directory.
-    const name = existsSync(path) ? realpathSync(path) : join(realpathSync(dirname(path)), basename(path));
+    const name = resolveLinks(path);
     const { draft, notes } = pinChoices(startDraft(profile, name, args, io), name, io);
     output.write(printDraft(draft, notes));
     const pinned = draft.pins.map((pin) => `${nameKey(pin.path)}: ${pin.value}`);

@@ -1,5 +1,6 @@
 // Adds a signature to generated files and reads it back, to tell whether a file was written by dedup-planner, which
 // report it holds, and whether it has been edited since.
+import { statSync } from 'node:fs';
 import { readBoundedBytes } from '../../files/bounded-bytes.ts';
 import { decodeText } from '../../files/text.ts';
 import { version } from '../../version.ts';
@@ -100,3 +101,9 @@ export function readSignature(content: string): Signed {
 const mostBytes = 64 * 2 ** 20;
 
 export const readSignedFile = (path: string): Signed => readSignature(decodeText(readBoundedBytes(path, mostBytes)));
+
+/** Whether a file has content that dedup-planner did not write as a report, as a profile has. */
+export function holdsForeignText(path: string): boolean {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats?.isFile() === true && stats.size > 0 && readSignedFile(path).state === 'foreign';
+}

@@ -9,6 +9,7 @@ import { commands, type CommandName, type CommandEntry } from '../commands/index
 import { describeMissingValue } from './faults.ts';
 import type { Io } from '../io.ts';
 import { checkArguments } from './modes.ts';
+import { type CommandLine, restoreVerbatim } from './passwords.ts';
 import { keepLast } from './repeated-flags.ts';
 import { completeSwitches, expandShorthand } from './shorthands.ts';
 import type { ExitCode } from '../verdict.ts';
@@ -40,7 +41,11 @@ export async function printHelpOrVersion([first = '']: readonly string[], { stdo
 }
 
 /** Runs one command, or prints its help. */
-export async function runCommand(name: CommandName, argv: readonly string[], io: Io): Promise<ExitCode | undefined> {
+export async function runCommand(
+  name: CommandName,
+  { words: argv, originals }: CommandLine,
+  io: Io,
+): Promise<ExitCode | undefined> {
   const { line, summary, load }: CommandEntry = commands[name];
   const command = await load();
   const typed = escapePositionals(argv[0] === 'help' ? [...argv.slice(1), '--help'] : argv);
@@ -73,6 +78,7 @@ export async function runCommand(name: CommandName, argv: readonly string[], io:
         const isRedirected = name === 'plan' ? args['output'] !== undefined : typeof args['output'] === 'string';
         const isForProgram = args['format'] === 'json' && !isRedirected;
         if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
+        restoreVerbatim(args, command, originals);
         code = await command.run({ ...args, givenFlags }, io);
         for (const note of ignored) io.stderr.write(`${note}\n`);
       },

@@ -45,10 +45,7 @@ function resolveInput(flag: FlagValue, kind: SourceKind): Pick<FlagValue, 'path'
   return { path: kind === undefined ? short.name : resolveKey(flag.path, kind), text: flag.text };
 }
 
-/** A URL, an address with a user, a connection string, or a setting that is named like a credential. */
-const mayBeSecret = /:\/\/|@|pass|pwd|secret|token|credential|jaas|\w[._-]?key=/i;
-
 function printFlag({ flag, path, text, setting = { name: path, text } }: FlagValue): string {
   const argument = flag === '--set' || flag === '--vary' ? `${setting.name}=${setting.text}` : text;
-  return `${flag} ${mayBeSecret.test(argument) ? '(value not shown)' : argument}`;
+  return `${flag} ${argument}`;
 }

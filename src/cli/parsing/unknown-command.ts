@@ -55,7 +55,7 @@ function suggestCommand(word: string): string | undefined {
 
 /** The command that takes this word: a file, a system or a preset. */
 function suggestByOperand(word: string): string | undefined {
-  if (/\.(ya?ml|json)$/.test(word)) return `plan ${quoteForShell(word)}`;
+  if (/\.(ya?ml|json)$/i.test(word)) return `plan ${quoteForShell(word)}`;
   const [system] = listSystemsNamed(word);
   if (system !== undefined) return `systems show ${system}`;
   const preset = findClosestMatch(word, presetNames());

@@ -34,11 +34,9 @@ export function describeRejection(
   const flagWithoutValue = /^Not enough arguments following: (.+)$/.exec(message)?.[1] ?? '';
   const unknownFlagErrors = Object.entries(args)
     .filter(([key]) => !builtInKeys.has(key) && !(key in flags) && !(key in positionals))
-    .map(([key, value]) => {
-      // Do not echo a URL, because it may contain a password.
-      const printableValue = typeof value === 'string' && !value.includes('://') ? value : undefined;
-      return describeUnknownFlag(name, findAsTyped(key, words), printableValue, command);
-    });
+    .map(([key, value]) =>
+      describeUnknownFlag(name, findAsTyped(key, words), typeof value === 'string' ? value : undefined, command),
+    );
   if (flags[flagWithoutValue] !== undefined) {
     // In `--seed -x`, yargs also parses the intended value as an unknown flag, so report only unknown `--` flags.
     return [

@@ -1,3 +1,4 @@
+import { hidePassword } from '../../errors/password.ts';
 import { parseStore } from './store-url.ts';
 
 /** Any URL or libpq connection string counts, so that a password is never echoed as a missing file. */
@@ -5,4 +6,4 @@ export const isDatabaseUrl = (operand: string): boolean => /^[a-z][\w+:.-]+:\/|\
 
 /** A `--from` value without credentials. */
 export const labelSource = (operand: string): string =>
-  isDatabaseUrl(operand) ? parseStore(operand, {}, '--from').label : operand;
+  isDatabaseUrl(operand) ? parseStore(operand, {}, '--from').label : hidePassword(operand);

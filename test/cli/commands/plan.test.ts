@@ -74,8 +74,8 @@ test.each([
   ['--work-time 1ms', '--processingTime 2ms', '--processing-time 2ms overrides --processing-time 1ms'],
   ['--format html', '--json', '--format json overrides --format html'],
   ['--fail-on info', '--fail-on failure', '--fail-on failure overrides --fail-on info'],
-  ['--database postgres://u:secret@db', '--database mysql', '--database mysql overrides --database (value not shown)'],
-  ['--set store=u:hunter2@db', '--store postgres', '--store postgres overrides --set (value not shown)'],
+  ['--database postgres://u:secret@db', '--database mysql', '--database mysql overrides --database postgres://***'],
+  ['--set store=u:hunter2@db', '--store postgres', '--store postgres overrides --set store=***'],
 ])('%s is overridden by a later %s', async (earlier, later, note) => {
   const alone = await runInMemory([...preset, ...later.split(' '), '--json']);
   const both = await runInMemory([...preset, ...`${earlier} ${later}`.split(' '), '--json']);

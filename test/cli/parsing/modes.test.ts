@@ -117,7 +117,7 @@ test.each([
   ['diff a a', '--full', '--full (does not apply to two directories)'],
   ['explain backlog', '--preset telemetry', '--preset (does not apply to a search)'],
   ['explain window.not-covered', 'p.yaml', 'PROFILE (does not apply to a rule)'],
-  ['plan p.yaml', '--force', '--force (needs a file to write)'],
+  ['plan p.yaml', '--force', '--force (needs a report to write)'],
   ['plan p.yaml --output markdown=-', '--json', '--format (--output names another format)'],
   ['check p.yaml --json', '--width 100', '--width (needs --format text)'],
   ['rules --json', '--color always', '--color (needs --format text)'],

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
+import { hasProfileExtension } from '../../../files/operands.ts';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
 import { isInside, listAncestors } from '../../../files/repository.ts';
 import { pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
@@ -97,7 +98,7 @@ export function findRenames(
   // An operand that names one file selects nothing that was removed, so its directory is searched too.
   const folders = [...new Set(newProfiles.map((path) => dirname(path)))];
   const listFolder = (folder: string): readonly string[] =>
-    existsSync(folder) ? readdirSync(folder).filter((name) => /\.(?:ya?ml|json)$/.test(name)) : [];
+    existsSync(folder) ? readdirSync(folder).filter(hasProfileExtension) : [];
   const nearby = folders.flatMap((folder) =>
     [...listFolder(folder), ...listFolder(toBase(folder) ?? folder)].map((name) => join(folder, name)),
   );

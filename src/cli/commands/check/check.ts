@@ -12,6 +12,7 @@ import {
 import type { Fleet, FleetRow } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
 import { fillRounded, omitUndefined } from '../../../report/template.ts';
+import { holdsForeignText } from '../../output/signature.ts';
 import { printIgnored } from '../../parsing/modes.ts';
 import { IgnoredFlags } from '../../profile/ignored-flags.ts';
 import { Configuration } from '../../profile/settings-files.ts';
@@ -76,9 +77,11 @@ export const check = command({
           read: async (formats) => {
             const sources = createCachedSources(io.cwd, io.filesRead);
             const flags = readInputFlags(args);
-            // Output, budget and price files are not profiles, even if a directory or glob matches them.
+            // Earlier reports, budget files and price files are not profiles, even if a directory or glob matches them.
             const nonProfileFiles = omitUndefined([
-              ...(args.output ?? []).map((target) => target.slice(target.indexOf('=') + 1)),
+              ...(args.output ?? [])
+                .map((target) => target.slice(target.indexOf('=') + 1))
+                .filter((file) => !holdsForeignText(resolve(io.cwd, file))),
               args.budgets,
               flags.findLast(({ path }) => resolveKey(path) === 'cost.prices')?.text,
             ]);

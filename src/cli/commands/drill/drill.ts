@@ -27,6 +27,7 @@ const serverFlags = {
       'Broker URL: amqp:// (RabbitMQ), nats:// (JetStream), redis:// (Streams) or kafka://. For TLS: amqps://, tls://, rediss:// or kafkas://. "embedded" simulates a broker.',
     example: 'nats://127.0.0.1:4222',
     defaultDescription: 'embedded',
+    isVerbatim: true,
   },
   database: {
     type: 'string',
@@ -34,6 +35,7 @@ const serverFlags = {
     describe: 'Database URL: postgres:// or mysql://. "pglite" runs PostgreSQL in this process.',
     example: 'postgres://user@localhost/app',
     defaultDescription: 'pglite',
+    isVerbatim: true,
   },
   clean: {
     type: 'boolean',

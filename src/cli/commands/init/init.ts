@@ -36,7 +36,7 @@ export const init = command({
       io.stderr.write('\nCancelled; no profile was written.\n');
       return exitCodes.cancelled;
     }
-    const name = file.replace(/^.*\//, '').replace(/\.ya?ml$/, '');
+    const name = file.replace(/^.*\//, '').replace(/\.ya?ml$/i, '');
     const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, preset, answers);
     output.write(text);
     const { isStandardOutput } = output;

@@ -13,6 +13,7 @@ export const logPositional = {
     array: true,
     describe:
       'Files, directories or globs (Parquet, CSV, JSON, logfmt or Kafka console output; plain, gzip or zstd), - for standard input, or postgres://… with --table',
+    isVerbatim: true,
   },
 } as const satisfies Positionals;
 
@@ -40,6 +41,7 @@ const queryFlags = {
       'msg=received',
     ),
     array: true,
+    isVerbatim: true,
   },
   sample: logFlag('Sample this fraction of keys, with all their events.', '1/64'),
   window: logFlag('Dedup window to evaluate in addition to the standard ones.', '24h'),

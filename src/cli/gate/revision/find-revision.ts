@@ -1,6 +1,7 @@
 import { join, relative, resolve } from 'node:path';
 import { quoteForShell } from '../../../errors/shell-word.ts';
 import { GitError, GitRepository } from '../../../files/git/repository.ts';
+import { hasProfileExtension } from '../../../files/operands.ts';
 import { presetNames } from '../../../files/profile-files.ts';
 import { findClosestMatch } from '../../../units/index.ts';
 import type { Io } from '../../io.ts';
@@ -27,7 +28,7 @@ export function findRevision(operand: string, { cwd, env }: Io): FoundRevision |
   const [, name, path] = syntax.exec(operand) ?? [];
   if (name === undefined) return undefined;
   const repository = new GitRepository(cwd, env);
-  const isFileName = /\.(?:ya?ml|json)$/i.test(name);
+  const isFileName = hasProfileExtension(name);
   try {
     const { isShallow, root } = repository.describe();
     const commit = repository.findCommit(name);

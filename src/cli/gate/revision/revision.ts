@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { PartialCheckout } from '../../../files/git/partial-checkout.ts';
 import { GitError } from '../../../files/git/repository.ts';
+import { hasProfileExtension } from '../../../files/operands.ts';
 import { isInside } from '../../../files/repository.ts';
 import type { ProfileRequest, ProfileSources } from '../../../profile/index.ts';
 import { isSelector, listFromPaths, readFileChain } from '../../../profile/layers.ts';
@@ -10,8 +11,6 @@ import { maxFileBytes } from '../../../tools/settings/tree.ts';
 import type { FoundRevision } from './find-revision.ts';
 import { replaceStrings } from './replace-strings.ts';
 import { selectOperand } from './selections.ts';
-
-const mayBeProfile = (file: string): boolean => /\.(?:ya?ml|json)$/.test(file);
 
 /**
  * A git revision that stands in for a second checkout. It is a temporary directory that has only the files that have
@@ -69,17 +68,19 @@ export class Revision {
   /** Extracts what the operands of `check` can select: files, and the YAML and JSON files of directories and globs. */
   extractProfiles(operands: readonly string[]): void {
     const own = operands.filter((path) => isInside(path, this.root));
-    this.#checkout.extract(own.flatMap((path) => selectOperand(path, this.root, mayBeProfile)));
+    this.#checkout.extract(own.flatMap((path) => selectOperand(path, this.root, hasProfileExtension)));
   }
 
   /** Extracts the YAML and JSON files that are directly in these directories. */
   extractSiblings(directories: readonly string[]): void {
-    this.#checkout.extract([...new Set(directories)].map((path) => ({ path, includes: mayBeProfile, isFlat: true })));
+    this.#checkout.extract(
+      [...new Set(directories)].map((path) => ({ path, includes: hasProfileExtension, isFlat: true })),
+    );
   }
 
   /** Extracts the YAML and JSON files that the working tree no longer has. */
   extractRemoved(): readonly string[] {
-    const includes = (file: string): boolean => mayBeProfile(file) && !existsSync(join(this.workingTree, file));
+    const includes = (file: string): boolean => hasProfileExtension(file) && !existsSync(join(this.workingTree, file));
     return this.#checkout.extract([{ path: this.root, includes }]);
   }
 
