@@ -94,7 +94,7 @@ test.each(presets)('ddl prints the selected design of %s for its own store and f
     expect(stdout.replaceAll(/\n(?:-- |\/\/ )?/g, ' ')).toContain(`Design: ${name}.`);
     expect(stdout).not.toContain('design.unsuitable');
     // These words belong only in the list of invalid keys, and in the sentence about it.
-    const others = stdout.replaceAll(/'undefined', 'null', .*'NaN'|"undefined"\s+or\s+"null"/g, '');
+    const others = stdout.replaceAll(/undefined(?:', '|\|)null.*NaN|"undefined"\s+or\s+"null"/g, '');
     expect(others).not.toMatch(/(?<!=== )undefined|NaN|\{[a-z]+\.[a-zA-Z.]+\}/);
   }
 });
