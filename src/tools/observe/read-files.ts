@@ -2,7 +2,7 @@ import { tmpdir } from 'node:os';
 import { Cancelled } from '../connections/driver.ts';
 import type { Columns } from './columns.ts';
 import { translateError } from './duckdb/errors.ts';
-import { listLiteral, openSession, type Session } from './duckdb/session.ts';
+import { listFiles, openSession, type Session } from './duckdb/session.ts';
 import { type StagedGroup, stageGroup } from './duckdb/stage.ts';
 import { summarize } from './duckdb/summarize.ts';
 import { findFiles, findOtherFiles } from './files/find-files.ts';
@@ -98,7 +98,7 @@ export async function readFiles(request: FilesRequest): Promise<SummaryWithNotes
 
 async function countRows(session: Session, parquet: FileGroup): Promise<number> {
   try {
-    const paths = listLiteral(parquet.files.map(({ path }) => path));
+    const paths = listFiles(parquet.files);
     const [total] = await session.query(`SELECT SUM(num_rows) AS n FROM parquet_file_metadata(${paths})`);
     return Number(total?.['n']);
   } catch (error) {

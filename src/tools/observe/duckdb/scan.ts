@@ -6,7 +6,7 @@ import { maxRecordBytes } from '../files/file-content.ts';
 import { type JsonLayout, listJsonPaths } from '../files/json-layout.ts';
 import type { FileGroup } from '../files/prepare-files.ts';
 import { addPathColumn, listPrefixes, selectMember, toPointer } from './field-paths.ts';
-import { listLiteral, type Session } from './session.ts';
+import { listFiles, listLiteral, type Session } from './session.ts';
 import { selectTextRecords } from './text-records.ts';
 
 export interface ScanField extends RequestedField {
@@ -32,7 +32,7 @@ const previewRows = 100;
 /** @throws InputError if a Parquet column does not exist. */
 export async function openScan(session: Session, group: FileGroup, columns: Columns): Promise<Scan> {
   const { layout } = group;
-  const paths = listLiteral(group.files.map(({ path }) => path));
+  const paths = listFiles(group.files);
   const source = `${paths}, compression = '${group.compression}', hive_partitioning = false`;
   if (layout.format === 'json') return scanJson(session, source, layout, columns);
   const table = layout.format === 'csv' ? describeCsv(source, layout) : await describeParquet(session, paths);

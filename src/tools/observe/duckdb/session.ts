@@ -5,6 +5,13 @@ import { literal } from '../dialects.ts';
 
 export const listLiteral = (texts: readonly string[]): string => `[${texts.map(literal).join(', ')}]`;
 
+/** DuckDB takes every path that it reads for a glob pattern, in which `[*]` matches only the character itself. */
+const escapeGlob = (path: string): string => path.replaceAll(/[*?[]/g, '[$&]');
+
+/** The argument with which a DuckDB function reads exactly these files. */
+export const listFiles = (files: readonly { readonly path: string }[]): string =>
+  listLiteral(files.map(({ path }) => escapeGlob(path)));
+
 /** Wraps a relation in one subquery per step. A step is a select list, and can use the columns of earlier steps. */
 export const addColumns = (relation: string, steps: readonly string[]): string =>
   steps.reduce((inner, columns) => `(SELECT *, ${columns} FROM ${inner})`, relation);
@@ -51,13 +58,15 @@ export async function openSession({ memory, paths, folder, signal }: SessionOpti
     threads: String(Math.min(availableParallelism(), Math.floor(memory / bytesPerThread))),
   });
   const connection = await instance.connect();
+  // Access is checked for the pattern, and again for the file that it matches.
+  const allow = (allowed: readonly string[]): string => listLiteral([...allowed, ...allowed.map(escapeGlob)]);
   // DuckDB tracks progress only while its progress bar is enabled.
   await connection.run(`SET enable_progress_bar = true;
     SET enable_progress_bar_print = false;
     SET enable_external_file_cache = false;
     SET TimeZone = 'UTC';
-    SET allowed_paths = ${listLiteral(paths)};
-    SET allowed_directories = ${listLiteral([folder + sep])};
+    SET allowed_paths = ${allow(paths)};
+    SET allowed_directories = ${allow([folder + sep])};
     SET enable_external_access = false`);
   return {
     query: async (sql, onProgress) => {

@@ -16,7 +16,7 @@ import {
 import { type SummaryWithNotes, buildSummary, type SummaryRow } from '../summary.ts';
 import { accountForRecords } from './accounting.ts';
 import { recordStatus } from './record-status.ts';
-import { listLiteral, type Session } from './session.ts';
+import { listFiles, type Session } from './session.ts';
 import { isSampled, type StagedGroup } from './stage.ts';
 
 export interface SummaryOptions extends QueryOptions {
@@ -39,7 +39,7 @@ export async function summarize(
   groups: readonly StagedGroup[],
   options: SummaryOptions,
 ): Promise<SummaryWithNotes> {
-  await session.query(`CREATE VIEW staged AS FROM read_parquet(${listLiteral(groups.map(({ path }) => path))}, hive_partitioning = false);
+  await session.query(`CREATE VIEW staged AS FROM read_parquet(${listFiles(groups)}, hive_partitioning = false);
     CREATE TABLE tally AS SELECT status, t // 60000 AS minute, b, COUNT(*) AS n, MIN(t) AS first_time, MAX(t) AS last_time
       FROM staged GROUP BY ALL`);
   const statuses = await session.query('SELECT status, SUM(n) AS n FROM tally GROUP BY status');
@@ -132,7 +132,7 @@ async function rankEarliestKeys(
   await session.query('CREATE TABLE early_events (k VARCHAR, t BIGINT)');
   for (const { path, relation } of groups) {
     const [needed] = await session.query(
-      `SELECT COALESCE(MAX(file_row_number) + 1, 0) AS n FROM read_parquet(${listLiteral([path])}) WHERE ${isEarly}`,
+      `SELECT COALESCE(MAX(file_row_number) + 1, 0) AS n FROM read_parquet(${listFiles([{ path }])}) WHERE ${isEarly}`,
     );
     await session.query(`INSERT INTO early_events SELECT k, t FROM (SELECT k, t, status FROM ${relation} LIMIT ${Number(needed?.['n'])})
       WHERE ${isEarly} AND ${isSampled('k', sample)}`);
