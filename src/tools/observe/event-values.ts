@@ -1,19 +1,31 @@
-/** What export tools and loggers write for a missing value: Kibana `-`, the Kafka console consumer `null`, and so on. */
-export const missingValueMarkers: readonly string[] = [
+/** What loggers, spreadsheets, data frames and dumps write for a missing value, in lower case. */
+const markers = [
   '',
   '-',
   'null',
-  'NULL',
   '(null)',
+  '<null>',
   '(empty)',
-  'None',
+  'none',
+  'nil',
   '<nil>',
   'undefined',
-  'N/A',
+  'n/a',
+  '#n/a',
+  '<na>',
+  'nan',
+  'nat',
+  String.raw`\n`,
+  // The nil UUID is an unset ID in .NET and Go.
+  '00000000-0000-0000-0000-000000000000',
+  '0'.repeat(32),
 ];
 
-/** The nil UUID, which is an unset ID in .NET and Go. */
-export const nilIds: readonly string[] = ['00000000-0000-0000-0000-000000000000', '0'.repeat(32)];
+/**
+ * The texts that count as a missing value, in lower case.
+ * @param parts the number of columns that form the value. R writes `NA`, which as a part of a key can be a region.
+ */
+export const listMissingMarkers = (parts = 1): readonly string[] => (parts > 1 ? markers : [...markers, 'na']);
 
 /** Epoch milliseconds. Anything outside is a placeholder (0, -1, year 1 or 9999), a truncated number or a wrong unit. */
 const plausibleTimes = { from: Date.UTC(2000, 0, 1), to: Date.UTC(2100, 0, 1) - 1 } as const;

@@ -3,7 +3,7 @@
 import { cellsPerOctave, maxOccurrenceBucket } from './summary.ts';
 import type { Columns } from './columns.ts';
 import { literal, type QueryDialect, quoteIdentifier, quoteTableName } from './dialects.ts';
-import { convertEpoch, isPlausibleTime, missingValueMarkers, nilIds } from './event-values.ts';
+import { convertEpoch, isPlausibleTime, listMissingMarkers } from './event-values.ts';
 import { selectMatches } from './row-filter.ts';
 
 export interface QueryOptions {
@@ -27,15 +27,24 @@ const numberPattern = '^-?[0-9]+([.][0-9]+)?([eE][+]?[0-9]{1,2})?$';
 const selectColumn = (name: string, dialect: QueryDialect): string =>
   dialect.column?.(name) ?? quoteIdentifier(name, dialect);
 
+/** Tests that a column has a value, and not a marker such as `n/a`. */
+function hasValue(name: string, dialect: QueryDialect, parts = 1): string {
+  const markers = listMissingMarkers(parts).map(dialect.literal ?? literal);
+  return `LOWER(${dialect.text(selectColumn(name, dialect))}) NOT IN (${markers.join(', ')})`;
+}
+
 /** Epoch milliseconds from a timestamp, a number, or a date and a time column. */
 function selectTime(names: readonly string[], dialect: QueryDialect): string {
   const values = names.map((name) => selectColumn(name, dialect));
   const text = values.map(dialect.text).join(` || ' ' || `);
-  if (values.length > 1) return dialect.milliseconds(`(${text})`, `(${text})`);
+  // Some engines fail the whole query on a text that is not a time.
+  const isPresent = names.map((name) => hasValue(name, dialect)).join(' AND ');
+  if (values.length > 1) return `CASE WHEN ${isPresent} THEN ${dialect.milliseconds(`(${text})`, `(${text})`)} END`;
   const number = dialect.number?.(text) ?? `CAST(${text} AS ${dialect.double})`;
   return `CASE WHEN ${dialect.matches(text, numberPattern)}
         THEN ${convertEpoch(number)}
-        ELSE ${dialect.milliseconds(text, values.join())} END`;
+        WHEN ${isPresent}
+        THEN ${dialect.milliseconds(text, values.join())} END`;
 }
 
 /**
@@ -44,16 +53,16 @@ function selectTime(names: readonly string[], dialect: QueryDialect): string {
  */
 function selectRecords(table: string, { key, position, where }: Columns, time: string, dialect: QueryDialect): string {
   const text = (name: string): string => dialect.text(selectColumn(name, dialect));
-  const keyParts = key.map(
-    (name) =>
-      `CASE WHEN ${text(name)} NOT IN (${[...missingValueMarkers, ...nilIds].map(literal).join(', ')}) THEN ${text(name)} END`,
-  );
+  const keyParts = key.map((name) => `CASE WHEN ${hasValue(name, dialect, key.length)} THEN ${text(name)} END`);
   const selectList = [
     `${keyParts.join(` || ${dialect.separator ?? 'CHR(31)'} || `)} AS dp_key`,
     `${time} AS dp_time`,
     ...(where ? [`CASE WHEN ${selectMatches(where, text, dialect)} THEN 1 ELSE 0 END AS dp_matches`] : []),
     ...(position
-      ? [`${text(position.partition)} AS dp_partition`, `${selectColumn(position.offset, dialect)} AS dp_offset`]
+      ? [
+          `${text(position.partition)} AS dp_partition`,
+          `CASE WHEN ${hasValue(position.offset, dialect)} THEN ${selectColumn(position.offset, dialect)} END AS dp_offset`,
+        ]
       : []),
   ];
   return `(

@@ -9,7 +9,7 @@ const skipDescriptions: Readonly<Record<SkipReason, readonly [noun: string, reas
   preamble: ['line', 'text above the header'],
   malformed: ['line', 'malformed or truncated'],
   filtered: ['record', 'excluded by --where'],
-  'no-key': ['event', 'no key. Placeholders such as null and the nil UUID count as missing'],
+  'no-key': ['event', 'no key. Placeholders such as null, n/a and the nil UUID count as missing'],
   'no-time': ['event', 'missing or unreadable timestamp'],
   'no-zone': ['event', 'timestamp has no UTC offset although the others do (use --zone to include it)'],
   'implausible-time': [

@@ -8,6 +8,7 @@ import { parseCondition } from '../../../src/tools/observe/row-filter.ts';
 import { type Summary, buildSummary } from '../../../src/tools/observe/summary.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { countedSummary } from './counted.ts';
+import { markedColumns, markedCsv, markedSummary } from './missing-values.ts';
 import { columns, log, options, queryDuckDb, referenceCsv, summarizeReference } from './reference-log.ts';
 
 async function readDirectory(cwd: string, sample = 1, key = columns.key): Promise<Summary> {
@@ -74,6 +75,13 @@ test('the query skips infinite timestamps', async () => {
     await queryDuckDb(`CREATE TABLE events AS FROM (VALUES ('a', TIMESTAMP '2026-11-01 08:00:00'), ('b', 'infinity')) AS e(k, t);
     ${summaryQuery('events', { key: ['k'], time: ['t'] }, options, dialects.duckdb)}`);
   expect(buildSummary(rows)).toMatchObject({ events: 1, skipped: [{ reason: 'no-time', count: 1 }], length: 0 });
+});
+
+test.each(markedColumns)('the query skips markers of missing values, with the time in $time', async (marked) => {
+  const path = join(folderWith({ 'log.csv': markedCsv }), 'log.csv');
+  const rows = await queryDuckDb(`CREATE TABLE events AS FROM read_csv('${path}', all_varchar = true, header = true);
+    ${summaryQuery('events', marked, options, dialects.duckdb)}`);
+  expect(buildSummary(rows)).toMatchObject(markedSummary);
 });
 
 test('the BigQuery query avoids the % operator, which BigQuery does not have', () => {

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { queryDuckDb } from './reference-log.ts';
+import { markedCsv, markedSummary } from './missing-values.ts';
 import {
   cloudWatchExport,
   events,
@@ -263,4 +264,17 @@ test.each([
   const content = toCsv(({ id, ts }) => ({ id, ts: `3/5/2025, ${ts.slice(12, 23)} AM` }));
   const { from } = await observeFile(content, `--key id --time ts --date-order ${order}`);
   expect(from).toBe(`${day}T09:00:00.000Z`);
+});
+
+test.each(['ts', 'day,clock'])('skips markers of missing values, with the time in %s', async (time) => {
+  expect(await observeFile(markedCsv, `--key id --time ${time} --partition p --offset o`)).toMatchObject({
+    events: markedSummary.events,
+    skipped: markedSummary.skipped,
+    duplicates: { redelivered: 0 },
+  });
+});
+
+test('NA is a value as a part of a composite key', async () => {
+  const content = toCsv(({ id, ts }) => ({ region: 'NA', id, ts }));
+  expect(await observeFile(content, '--key region,id --time ts')).toMatchObject(expected);
 });

@@ -1,10 +1,12 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { dialects } from '../../../src/tools/observe/dialects.ts';
 import { estimateDuplicates } from '../../../src/tools/observe/estimate.ts';
+import { summaryQuery } from '../../../src/tools/observe/query.ts';
 import { buildSummary } from '../../../src/tools/observe/summary.ts';
 import { type Outcome, runInMemory } from '../../cli/program.ts';
 import { createDecoys, type Decoys } from '../connections/decoys.ts';
-import { referenceCsv, summarizeReference } from './reference-log.ts';
+import { markedColumns, markedRows, markedSummary } from './missing-values.ts';
+import { options, referenceCsv, summarizeReference } from './reference-log.ts';
 import { expectReference, printQuery, queryCases } from './warehouse-queries.ts';
 
 /** Every relation name that the query defines. */
@@ -49,6 +51,18 @@ async function observe(flags: string): Promise<Outcome> {
 
 test.each(queryCases)('the printed query returns the reference summary for $time', async (query) => {
   await expectReference(buildSummary((await database.query(printQuery(query, dialects.postgres))).rows), query);
+});
+
+test('the printed query skips markers of missing values', async () => {
+  await database.query(
+    `CREATE TABLE marked AS SELECT r->>0 AS id, r->>1 AS ts, r->>2 AS day, r->>3 AS clock, r->>4 AS p, r->>5 AS o
+     FROM json_array_elements($1) AS r`,
+    [JSON.stringify(markedRows)],
+  );
+  for (const columns of markedColumns) {
+    const { rows } = await database.query(summaryQuery('marked', columns, options, dialects.postgres));
+    expect(buildSummary(rows)).toMatchObject(markedSummary);
+  }
 });
 
 test.each([

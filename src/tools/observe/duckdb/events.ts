@@ -1,7 +1,7 @@
 import { InputError } from '../../../errors/input-error.ts';
 import { type Columns, describeMissingField } from '../columns.ts';
 import { dialects, literal } from '../dialects.ts';
-import { isPlausibleTime, missingValueMarkers, nilIds } from '../event-values.ts';
+import { isPlausibleTime, listMissingMarkers } from '../event-values.ts';
 import type { FileGroup } from '../files/prepare-files.ts';
 import { selectMatches } from '../row-filter.ts';
 import { recordStatus } from './record-status.ts';
@@ -18,15 +18,15 @@ export interface EventRelation {
   readonly notes: readonly string[];
 }
 
-/** COPY and mysqldump write \N. */
-const markers = [...missingValueMarkers, '\\N'];
-const longestMarker = Math.max(...markers.map(({ length }) => length));
+const nilPrefix = '00000000';
+const longestWord = Math.max(...listMissingMarkers().map((text) => (text.startsWith(nilPrefix) ? 0 : text.length)));
 
-function selectText({ column }: ScanField): string {
+/** @param parts the number of fields that form the value */
+function selectText({ column }: ScanField, parts = 1): string {
   const text = `CAST(${column} AS VARCHAR)`;
   // The first test spares ordinary keys the slower search of the list.
-  return `CASE WHEN strlen(${text}) > ${longestMarker} AND NOT prefix(${text}, '00000000') THEN ${text}
-    WHEN NOT list_contains(${listLiteral([...markers, ...nilIds])}, ${text}) THEN ${text} END`;
+  return `CASE WHEN strlen(${text}) > ${longestWord} AND NOT prefix(${text}, '${nilPrefix}') THEN ${text}
+    WHEN NOT list_contains(${listLiteral(listMissingMarkers(parts))}, lower(${text})) THEN ${text} END`;
 }
 
 /** A long number as a spreadsheet saves it. */
@@ -47,7 +47,10 @@ export async function selectEvents(
     throw new InputError([{ place: `--${flag}`, message, expected: 'the original export' }]);
   }
   const fieldsFor = (wanted: ScanField['flag']): ScanField[] => scan.fields.filter(({ flag }) => flag === wanted);
-  const join = (flag: ScanField['flag']): string => fieldsFor(flag).map(selectText).join(' || chr(31) || ') || 'NULL';
+  const join = (flag: ScanField['flag']): string =>
+    fieldsFor(flag)
+      .map((field, _, { length }) => selectText(field, length))
+      .join(' || chr(31) || ') || 'NULL';
   const isTimeOfDay = (field: ScanField): boolean => /^\d\d?:\d\d/.test(samples.get(field)?.[0] ?? '');
   const timeFields = fieldsFor('time').toSorted((one, other) => Number(isTimeOfDay(one)) - Number(isTimeOfDay(other)));
   const timeSamples = timeFields.flatMap((field) => samples.get(field) ?? []);
@@ -102,7 +105,7 @@ function selectTime(
 ): { readonly sql: string; readonly type: string } {
   const [field] = fields;
   if (field === undefined || fields.length > 1)
-    return { sql: fields.map(selectText).join(` || ' ' || `), type: 'VARCHAR' };
+    return { sql: fields.map((field) => selectText(field)).join(` || ' ' || `), type: 'VARCHAR' };
   const reject = (message: string): InputError =>
     new InputError([
       {
