@@ -3,7 +3,8 @@ import type { Fault } from '../../errors/input-error.ts';
 import { findClosestMatch } from '../../units/index.ts';
 import type { Condition } from './row-filter.ts';
 
-export const dateOrders = ['dmy', 'mdy'] as const;
+export const dateOrders = ['dmy', 'mdy', 'ymd'] as const;
+export type DateOrder = (typeof dateOrders)[number];
 
 /** The columns of an event log, as given on the command line. */
 export interface Columns {
@@ -11,8 +12,8 @@ export interface Columns {
   readonly key: readonly string[];
   /** One column, or a date column and a time column. */
   readonly time: readonly string[];
-  /** The order of day and month in dates such as 03/05/2026, if it is stated. */
-  readonly dateOrder?: (typeof dateOrders)[number] | undefined;
+  /** The order of day, month and year in dates such as 03/05/2026, if it is stated. */
+  readonly dateOrder?: DateOrder | undefined;
   /** A redelivery has the same partition and offset as the original. */
   readonly position?: { readonly partition: string; readonly offset: string };
   /** Selects the records that are deliveries. */

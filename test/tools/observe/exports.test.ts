@@ -233,6 +233,14 @@ test.each<[name: string, content: string | Buffer, message: string, flags?: stri
     'a month above 12',
     '--key id --time ts --date-order dmy',
   ],
+  ['dates with a short year', csv.replaceAll('2025-07-15T', '25/07/15 '), 'ymd (year first)'],
+  ['dotted dates whose last number changes', 'id,ts\na,26.09.14 08:00:00\nb,26.09.15 08:00:00\n', 'ymd (year first)'],
+  [
+    'a year that is not first',
+    csv.replaceAll('2025-07-15T', '3/5/2025 '),
+    'a day of four digits',
+    '--key id --time ts --date-order ymd',
+  ],
   ['a DynamoDB scan', JSON.stringify({ Items: [{ id: { S: 'secret' } }] }), "jq -c '.Items[] | map_values"],
   ['OpenTelemetry logs', JSON.stringify({ resourceLogs: [{ scopeLogs: [] }] }), 'nested in "resourceLogs"'],
   ['records in another list', JSON.stringify({ rows: events }), "jq -c '.rows[]'"],
@@ -264,6 +272,19 @@ test.each([
   const content = toCsv(({ id, ts }) => ({ id, ts: `3/5/2025, ${ts.slice(12, 23)} AM` }));
   const { from } = await observeFile(content, `--key id --time ts --date-order ${order}`);
   expect(from).toBe(`${day}T09:00:00.000Z`);
+});
+
+test.each([
+  ['26/09/14', '26/09/16', ' --date-order ymd'],
+  ['26.9.14', '26.9.16', ' --date-order ymd'],
+  ['26-Sep-14', '26-Sep-16', ' --date-order ymd'],
+  ['14.09.26', '16.09.26', ''],
+])('reads the short years of %s and %s%s', async (first, last, flag) => {
+  const content = `id,ts\na,${first} 08:00:00\nb,${last} 08:00:00\n`;
+  expect(await observeFile(content, `--key id --time ts${flag}`)).toMatchObject({
+    from: '2026-09-14T08:00:00.000Z',
+    to: '2026-09-16T08:00:00.000Z',
+  });
 });
 
 test.each(['ts', 'day,clock'])('skips markers of missing values, with the time in %s', async (time) => {

@@ -50,7 +50,7 @@ const queryFlags = {
 /** The flags that apply only to reading files. */
 const fileFlags = {
   'date-order': {
-    ...logFlag('Whether dates such as 03/05/2026 have the day or the month first.', 'mdy'),
+    ...logFlag('Order of day, month and year in dates such as 03/05/2026 or 26/09/14.', 'mdy'),
     choices: dateOrders,
   },
   encoding: {

@@ -1,5 +1,5 @@
 import { InputError } from '../../../errors/input-error.ts';
-import { type Columns, describeMissingField } from '../columns.ts';
+import { type Columns, type DateOrder, describeMissingField } from '../columns.ts';
 import { dialects, literal } from '../dialects.ts';
 import { isPlausibleTime, listMissingMarkers } from '../event-values.ts';
 import type { FileGroup } from '../files/prepare-files.ts';
@@ -7,7 +7,7 @@ import { selectMatches } from '../row-filter.ts';
 import { recordStatus } from './record-status.ts';
 import { openScan, type Scan, type ScanField } from './scan.ts';
 import { listLiteral, type Session } from './session.ts';
-import { addTimestamp, numericType, type TimeOptions, zoneNamesStatement } from './timestamps.ts';
+import { addTimestamp, numericType, zoneNamesStatement } from './timestamps.ts';
 
 /**
  * A relation with one row per record: `k` (key), `t` (epoch milliseconds), `raw_time`, `status`, and `p` and `o`
@@ -61,9 +61,8 @@ export async function selectEvents(
     `CAST(${fieldsFor('where').find((field) => field.path === path)?.column} AS VARCHAR)`;
   const matches = selectMatches(columns.where ?? [], selectFiltered, dialects.duckdb);
   const raw = `(SELECT is_malformed, ${matches} AS is_match, ${join('key')} AS k, ${time.sql} AS raw_time, ${join('partition')} AS p, ${join('offset')} AS o FROM ${scan.relation})`;
-  const dateOrder = timeSamples.some((text) => numericDate.test(text))
-    ? await inferDateOrder(session, raw, columns.dateOrder)
-    : undefined;
+  const hasNumericDates = timeSamples.some((text) => numericDate.test(text));
+  const dateOrder = hasNumericDates ? await inferDateOrder(session, raw, columns.dateOrder) : columns.dateOrder;
   await session.query(zoneNamesStatement);
   const relation = `(SELECT k, t, p, o, raw_time, CAST(CASE
       WHEN is_malformed THEN ${recordStatus.malformed}
@@ -75,8 +74,7 @@ export async function selectEvents(
       WHEN t IS NULL THEN ${recordStatus.noTime}
       ELSE time_status END AS UTINYINT) AS status
     FROM ${addTimestamp(raw, time.type, { zone, dateOrder })})`;
-  const dateNotes =
-    dateOrder === undefined ? [] : [`Dates were read with the ${dateOrder === '%d/%m' ? 'day' : 'month'} first.`];
+  const dateNotes = hasNumericDates && dateOrder ? [`Dates were read with the ${firstParts[dateOrder]} first.`] : [];
   return { relation, notes: [...scan.notes, ...dateNotes] };
 }
 
@@ -125,32 +123,38 @@ function selectTime(
 
 const numericDate = /^(\d\d?)([-/.]) ?(\d\d?)[-/.] ?(\d{4}|\d\d)\b/;
 
-/** A number above 12 anywhere in the column settles the order. Dotted dates are day-first in every locale that uses them. */
-async function inferDateOrder(
-  session: Session,
-  relation: string,
-  stated: Columns['dateOrder'],
-): Promise<TimeOptions['dateOrder']> {
+const firstParts = { dmy: 'day', mdy: 'month', ymd: 'year' } as const;
+
+/**
+ * A number above 12 anywhere in the column settles the order of day and month. Dotted dates are day-first, unless their
+ * last number changes more often than their first, as in 26.09.14 and 26.09.15.
+ */
+async function inferDateOrder(session: Session, relation: string, stated: DateOrder | undefined): Promise<DateOrder> {
   const part = (group: number): string =>
     `NULLIF(regexp_extract(raw_time, ${literal(numericDate.source)}, ${group}), '')`;
   // With a two-digit year, 26/12/03 could also start with the year.
   const [found = {}] = await session.query(`SELECT
-    bool_or(CAST(${part(1)} AS INTEGER) > 12 AND length(${part(4)}) = 4) AS day_first, bool_or(${part(2)} = '.') AS dotted,
-    bool_or(CAST(${part(3)} AS INTEGER) > 12) AS month_first FROM ${relation}`);
+    bool_or(CAST(${part(1)} AS INTEGER) > 12 AND length(${part(4)}) = 4) AS day_first,
+    bool_or(${part(2)} = '.') AND COUNT(DISTINCT ${part(4)}) <= COUNT(DISTINCT ${part(1)}) AS dotted,
+    bool_or(CAST(${part(3)} AS INTEGER) > 12) AS month_first, bool_or(length(${part(4)}) = 4) AS year_last FROM ${relation}`);
   const [isDayFirst, isMonthFirst] = [found['day_first'] === true, found['month_first'] === true];
+  const isYearLast = found['year_last'] === true;
   if (stated !== undefined) {
-    if (!(stated === 'dmy' ? isMonthFirst : isDayFirst)) return stated === 'dmy' ? '%d/%m' : '%m/%d';
-    const message = `with ${stated}, some dates have a month above 12`;
+    const endsWithYear = stated === 'ymd' && isYearLast;
+    if (!endsWithYear && !(stated === 'mdy' ? isDayFirst : isMonthFirst)) return stated;
+    const message = `with ${stated}, some dates have ${endsWithYear ? 'a day of four digits' : 'a month above 12'}`;
     throw new InputError([{ place: '--date-order', message, expected: 'the order that all dates in the log use' }]);
   }
-  if ((isDayFirst || found['dotted'] === true) !== isMonthFirst) return isMonthFirst ? '%m/%d' : '%d/%m';
+  if ((isDayFirst || found['dotted'] === true) !== isMonthFirst) return isMonthFirst ? 'mdy' : 'dmy';
   throw new InputError([
     {
       place: '--time',
-      message: 'the dates are ambiguous: 01/02/2026 can be in January or in February',
+      message: isYearLast
+        ? 'the dates are ambiguous: 01/02/2026 can be in January or in February'
+        : 'the dates are ambiguous: 26/09/14 can be in 2026 or in 2014',
       expected:
-        '--date-order mdy (month first) or dmy (day first), or ISO 8601 timestamps such as 2026-11-01T10:00:00Z',
-      example: '--date-order mdy',
+        '--date-order mdy (month first), dmy (day first) or ymd (year first), or ISO 8601 timestamps such as 2026-11-01T10:00:00Z',
+      example: `--date-order ${isYearLast ? 'mdy' : 'ymd'}`,
     },
   ]);
 }

@@ -1,3 +1,4 @@
+import type { DateOrder } from '../columns.ts';
 import { literal } from '../dialects.ts';
 import { convertEpoch } from '../event-values.ts';
 import { recordStatus } from './record-status.ts';
@@ -7,8 +8,8 @@ import { knownAbbreviations, resolveAbbreviations } from './zone-abbreviations.t
 export interface TimeOptions {
   /** Time zone for timestamps without a UTC offset. */
   readonly zone: string | undefined;
-  /** The order of day and month in dates such as 03/12/2026. Such dates are unreadable without it. */
-  readonly dateOrder?: '%d/%m' | '%m/%d' | undefined;
+  /** The order of day, month and year in dates such as 03/12/2026. Such dates are unreadable without it. */
+  readonly dateOrder?: DateOrder | undefined;
 }
 
 export const numericType = /^U?(?:TINY|SMALL|BIG|HUGE)?INT(?:EGER)?$|^(?:DOUBLE|DECIMAL.*)$/;
@@ -82,6 +83,13 @@ const offsetPattern = String.raw`^(?:GMT|UTC)? ?([+-])(\d\d?):?(\d\d)?(?:$|[ \[]
 /** Punctuation in a date is normalized to slashes first. */
 const dateFormats = ['%d/%b/%y', '%b/%d/%Y', '%B/%d/%Y', '%d/%b/%Y', '%d/%B/%Y', '%Y/%b/%d', '%Y%m%d'];
 
+/** The formats that depend on the date order. They are tried first. */
+const orderedFormats: Readonly<Record<DateOrder, readonly string[]>> = {
+  dmy: ['%d/%m/%y', '%d/%m/%Y'],
+  mdy: ['%m/%d/%y', '%m/%d/%Y'],
+  ymd: ['%y/%m/%d', '%y/%b/%d'],
+};
+
 /**
  * Plain ISO 8601 takes a fast path. Zones are applied here rather than by a cast to TIMESTAMPTZ, which reads BST as
  * Bangladesh time and carries one row's zone over to the next row.
@@ -93,7 +101,7 @@ function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
     (text, pattern) => String.raw`regexp_replace(${text}, '${pattern}', '\1 \2:\3:\4')`,
     spaced,
   );
-  const numericDates = dateOrder === undefined ? [] : [`${dateOrder}/%y`, `${dateOrder}/%Y`];
+  const formats = [...(dateOrder === undefined ? [] : orderedFormats[dateOrder]), ...dateFormats];
   const abbreviations = resolveAbbreviations(zone).map(([name, hours]) => `'${name}': ${hours * 60}`);
   const offsetPart = (group: number): string => `regexp_extract(zone_text, '${offsetPattern}', ${group})`;
   const isAbbreviation = `regexp_full_match(zone_text, '[A-Z]{2,4}T')`;
@@ -114,7 +122,7 @@ function parseText({ zone, dateOrder }: TimeOptions): readonly string[] {
       split_part(parts.zone, '[', 1) AS zone_text`,
     String.raw`CASE WHEN notation IN ('utc', 'local') THEN TRY_CAST(raw_time AS TIMESTAMP) WHEN notation = 'other' THEN
         CAST(CASE WHEN regexp_matches(date_text, '^\d{4}/\d') THEN try_strptime(date_text, '%Y/%m/%d')
-          ELSE try_strptime(date_text, ${listLiteral([...numericDates, ...dateFormats])}) END AS DATE)
+          ELSE try_strptime(date_text, ${listLiteral(formats)}) END AS DATE)
         + CAST(try_strptime(clock_text, ['%H:%M:%S.%g', '%I:%M:%S.%g%p']) AS TIME) END AS wall_clock,
       CASE WHEN zone_text <> '' THEN COALESCE(MAP {${abbreviations.join(', ')}}[upper(zone_text)],
         TRY_CAST(${offsetPart(1)} || '1' AS INTEGER) * (TRY_CAST(NULLIF(${offsetPart(2)}, '') AS INTEGER) * 60 + TRY_CAST('0' || ${offsetPart(3)} AS INTEGER))) END AS offset_minutes`,
