@@ -241,6 +241,8 @@ test.each<[name: string, content: string | Buffer, message: string, flags?: stri
     'a day of four digits',
     '--key id --time ts --date-order ymd',
   ],
+  ['60 title lines', `${'A title\n'.repeat(60)}${csv}`, 'first 50 lines'],
+  ['60 title lines with commas and dates', `${'Exported 2025-07-16, by Ann\n'.repeat(60)}${csv}`, 'first 50 lines'],
   ['a DynamoDB scan', JSON.stringify({ Items: [{ id: { S: 'secret' } }] }), "jq -c '.Items[] | map_values"],
   ['OpenTelemetry logs', JSON.stringify({ resourceLogs: [{ scopeLogs: [] }] }), 'nested in "resourceLogs"'],
   ['records in another list', JSON.stringify({ rows: events }), "jq -c '.rows[]'"],

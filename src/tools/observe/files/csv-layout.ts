@@ -60,7 +60,11 @@ export function detectCsvLayout(lines: readonly string[], columns: Columns, file
   const firstRow = header === undefined ? [] : parseFirstRow(lines, header);
   const nested = firstRow.flatMap((cell, index) => listJsonPaths(cell).map((path) => `${names[index]}.${path}`));
   const missing = listFields(columns, names).filter(({ path }) => findRootColumn(path, names) === undefined);
-  throw new InputError(missing.map((field) => describeMissingField(field, [...names, ...nested], file)));
+  const faults = missing.map((field) => describeMissingField(field, [...names, ...nested], file));
+  // A line with several names may be the header or a title, so the limit is named unless a name was only mistyped.
+  const mayBeBelow = lines.length > maxPreambleLines && faults.every(({ suggestion }) => suggestion === undefined);
+  const details = [`Only the first ${maxPreambleLines} lines are searched for the header.`];
+  throw new InputError(faults.map((fault, index) => (mayBeBelow && index === 0 ? { ...fault, details } : fault)));
 }
 
 /** Some warehouses export names in upper case. Without an exact match, a name takes the spelling that was requested. */
