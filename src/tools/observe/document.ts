@@ -108,6 +108,12 @@ export const observeSchema = documentSchema(
         'The same without known redeliveries: the least value to give the input resend-delay. Null if there are no other duplicates.',
       ),
     ),
+    longestSetAsideDelay: v.optional(
+      described(
+        v.nullable(number),
+        'The longest delay of a repeat that was set aside, in seconds. The other delays leave these repeats out. Null if there are none.',
+      ),
+    ),
     beyondLongestDelay: described(number, '95% upper bound on the rate of duplicates later than `longestDelay`.'),
     largestBurst: described(
       count,
@@ -159,6 +165,7 @@ export type ObserveDocument = DocumentOf<typeof observeSchema> & {
   readonly setAside: readonly SetAside[];
   readonly findings: readonly ObserveFinding[];
   readonly longestResendDelay: number | null;
+  readonly longestSetAsideDelay: number | null;
 };
 export type SetAside = NonNullable<DocumentOf<typeof observeSchema>['setAside']>[number];
 export type ObserveFinding = NonNullable<DocumentOf<typeof observeSchema>['findings']>[number];

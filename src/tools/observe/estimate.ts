@@ -100,6 +100,7 @@ export function estimateDuplicates(summary: Summary, options: EstimateOptions): 
     }),
     longestDelay,
     longestResendDelay: curve.findLongestResend(),
+    longestSetAsideDelay: repeats.longestSetAsideDelay,
     beyondLongestDelay: curve.estimateMissedRate(longestDelay ?? 0).high,
     largestBurst: Math.round(summary.sample * curve.largestBurst),
     reused: { likely: reused / messages },

@@ -12,6 +12,8 @@ export interface Repeats {
    * fraction of kind `day`), and those whose time is far from the rest of the log (`isStray`).
    */
   readonly setAside: readonly RepeatGroup[];
+  /** The longest delay that counting these repeats would add, in seconds. Null if there are none. */
+  readonly longestSetAsideDelay: number | null;
 }
 
 /** @param countsAll counts every repeat as a duplicate. It requires `summary.hasScheduleDetail`. */
@@ -19,7 +21,7 @@ export function splitRepeats(summary: Summary, countsAll: boolean): Repeats {
   if (countsAll) {
     const reused = new Map(summary.reused.map(({ minute, events }) => [minute, events]));
     const minutes = summary.minutes.map((row) => ({ ...row, messages: row.messages - (reused.get(row.minute) ?? 0) }));
-    return { span: findActiveSpan({ ...summary, minutes }), setAside: [] };
+    return { span: findActiveSpan({ ...summary, minutes }), setAside: [], longestSetAsideDelay: null };
   }
   // Each run of a scheduled job is a new message, so measure a duplicate's delay from the key's previous event (`gap`),
   // and not from its first (`age`).
@@ -30,7 +32,17 @@ export function splitRepeats(summary: Summary, countsAll: boolean): Repeats {
     isStray || kind === 'reused' ? 1 : kind === 'day' ? jobFraction : 0;
   const select = (fraction: (row: RepeatGroup) => number): readonly RepeatGroup[] =>
     span.late.map((row) => ({ ...row, events: row.events * fraction(row) })).filter(({ events }) => events > 0);
-  return { span: { ...span, late: select((row) => 1 - fractionSetAside(row)) }, setAside: select(fractionSetAside) };
+  const setAside = select(fractionSetAside);
+  // A dedup window runs from the first event of a key, so the delays of a scheduled key are those in `summary`.
+  const ages = [...setAside, ...summary.late.filter(({ isScheduled }) => isScheduled)].map(({ age }) => age);
+  return {
+    span: { ...span, late: select((row) => 1 - fractionSetAside(row)) },
+    setAside,
+    longestSetAsideDelay:
+      setAside.length === 0
+        ? null
+        : new DelayCells(summary.windows).at(ages.reduce((one, other) => Math.max(one, other))).to,
+  };
 }
 
 /**

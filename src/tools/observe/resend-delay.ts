@@ -2,6 +2,7 @@ import type { ObserveDocument } from './document.ts';
 import { constants } from '../../model/inputs.ts';
 import { printSignificant } from '../../units/index.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
+import { describeRepeatsSetAside } from './set-aside.ts';
 
 /**
  * The least `resend-delay` that the log allows, in seconds. Undefined if it shows none: it has no resends, they kept
@@ -23,15 +24,22 @@ export function findCoveredDelay(stated: ReadonlyMap<string, { readonly value: u
   return delay ?? Math.min(constants.assumedResendDelay.value, ...windows.map((window) => window ?? Infinity));
 }
 
+/** Whether a repeat that was set aside came more than `seconds` after the first event of its key. */
+export const hasLaterRepeat = ({ longestSetAsideDelay }: ObserveDocument, seconds: number): boolean =>
+  longestSetAsideDelay !== null && longestSetAsideDelay > seconds;
+
 /** What the log says about the input `resend-delay`. */
 export function describeResendDelay(document: ObserveDocument): string {
   const delay = findResendDelay(document);
+  const isIncomplete = hasLaterRepeat(document, delay ?? 0);
+  const counted = isIncomplete ? 'counted ' : '';
+  const caveat = isIncomplete ? ` However, ${describeRepeatsSetAside(document)}` : '';
   if (delay === undefined)
-    return 'This log shows no delay of a resend. Take resend-delay from the retry limits of your producers and their callers.';
+    return `This log shows no delay of a ${counted}resend.${caveat} Take resend-delay from the retry limits of your producers and their callers.`;
   const seen = printSignificant(delay, 's', 3);
   const evidence =
     document.duplicates.redelivered === null
-      ? `Every duplicate came within ${seen}. Unless the latest was a redelivery, set resend-delay to at least that.`
-      : `Every resend came within ${seen}, so set resend-delay to at least that.`;
-  return `${evidence} A log can miss a rare later one, so also check the retry limits of your producers and their callers.`;
+      ? `Every ${counted}duplicate came within ${seen}. Unless the latest was a redelivery, set resend-delay to at least that.`
+      : `Every ${counted}resend came within ${seen}, so set resend-delay to at least that.`;
+  return `${evidence}${caveat} A log can miss a rare later one, so also check the retry limits of your producers and their callers.`;
 }

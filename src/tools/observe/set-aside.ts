@@ -1,4 +1,4 @@
-import type { SetAside, SetAsideReason, SkipReason } from './document.ts';
+import type { ObserveDocument, SetAside, SetAsideReason, SkipReason } from './document.ts';
 import { printSignificant } from '../../units/index.ts';
 import { sumOf } from './bursts.ts';
 import { printCount } from './notes.ts';
@@ -34,6 +34,14 @@ const repeatReasons: readonly SetAsideReason[] = ['whole-days', 'scheduled', 'st
 /** How many repeats `--count-repeats` would add to the duplicates. */
 export const countRepeatsSetAside = (setAside: readonly SetAside[]): number =>
   sumOf(setAside.filter(({ reason }) => repeatReasons.includes(reason)).map(({ count }) => count));
+
+/** Names the repeats that were set aside, their delay and the flag that counts them. Undefined if there are none. */
+export function describeRepeatsSetAside({ setAside, longestSetAsideDelay }: ObserveDocument): string | undefined {
+  if (longestSetAsideDelay === null) return undefined;
+  const repeats = printCount(countRepeatsSetAside(setAside), 'set-aside repeat');
+  const delay = printSignificant(longestSetAsideDelay, 's', 3);
+  return `${repeats} came up to ${delay} late. To count repeats as duplicates, add --count-repeats.`;
+}
 
 /**
  * Everything in the input that the duplicate rate leaves out. Nothing is listed under two reasons.

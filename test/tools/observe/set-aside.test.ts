@@ -100,6 +100,31 @@ describe('60,000 keys over 30 d, of which 300 recur, with a 7 d window', () => {
 
 const keys = 6000;
 
+describe('repeats that were set aside after 2 d, beside duplicates after 1 min', () => {
+  const quick = Array.from({ length: 50 }, (_, key) =>
+    [0, 60].map((second) => `q${key},${1_762_000_000 + key * 9000 + second}000\n`),
+  );
+  const files = { 'log.csv': recurringLog({ after: [2], keys }) + quick.flat().join('') };
+
+  test.each(['text', 'markdown', 'html'])('are not reported as covered in the %s report', async (format) => {
+    const { stdout } = await run(folderWith(files), `${log} --format ${format}`);
+    const text = stdout.replaceAll(/<[^>]*>|\|/g, ' ').replaceAll(/\s+/g, ' ');
+    expect(text).toMatch(/Every counted duplicate came within 1 min\..* 30 set-aside repeats came up to 2\.\d+ d late/);
+    expect(text).toMatch(/ 1 d \S+ set aside 3 d \S+ none seen/);
+  });
+
+  test('are not reported as covered by --write', async () => {
+    const { stderr } = await run(folderWith(files), `${log} --write a.yaml`);
+    expect(stderr).not.toContain('allows for');
+    expect(stderr).toMatch(/30 set-aside repeats.* --count-repeats/s);
+  });
+});
+
+test('the delay of a scheduled key runs from its first event, as a dedup window does', async () => {
+  const { longestSetAsideDelay } = await observe(folderOf({ after: [1, 2, 3], keys }), log);
+  expect(longestSetAsideDelay).toBe(3 * 86_400);
+});
+
 test.each([
   [[], []],
   [[7], []],

@@ -10,7 +10,7 @@ import { findQueryWindow, estimateDuplicates } from '../../../tools/observe/esti
 import { profileValues } from '../../../tools/observe/profile-values.ts';
 import { summaryQuery } from '../../../tools/observe/query.ts';
 import { hasRepeatedLines, repeatedLinesWarning } from '../../../tools/observe/repeated-lines.ts';
-import { findCoveredDelay, findResendDelay } from '../../../tools/observe/resend-delay.ts';
+import { findCoveredDelay, findResendDelay, hasLaterRepeat } from '../../../tools/observe/resend-delay.ts';
 import type { ObserveDocument } from '../../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
@@ -262,6 +262,7 @@ function openProfileWriter(file: string, io: Io): (document: ObserveDocument) =>
       `Updated ${profile.name}: ${values.map(({ path }) => nameKey(path)).join(', ')}.`,
       hasRepeatedLines(document) && `The retry rate and delay were not saved. ${repeatedLinesWarning}`,
       (findResendDelay(document) ?? Infinity) <= coveredDelay &&
+        !hasLaterRepeat(document, coveredDelay) &&
         'resend-delay was not saved, because the profile already allows for a later resend than the log shows.',
       repeats > 0 &&
         `The saved values exclude ${printCount(repeats, 'set-aside repeat')}. To count repeats as duplicates, add --count-repeats.`,

@@ -1,8 +1,8 @@
-import type { ObserveDocument } from '../document.ts';
+import type { ObserveDocument, ObservedWindow } from '../document.ts';
 import { printCount } from '../../observe/notes.ts';
 import { hasRepeatedLines } from '../../observe/repeated-lines.ts';
-import { describeResendDelay } from '../resend-delay.ts';
-import { countRepeatsSetAside } from '../../observe/set-aside.ts';
+import { describeResendDelay, hasLaterRepeat } from '../resend-delay.ts';
+import { countRepeatsSetAside, describeRepeatsSetAside } from '../../observe/set-aside.ts';
 import { printQuantity, printSignificant, type Unit } from '../../../units/index.ts';
 import type { Block, Cell, TableColumn, Section, Table } from '../../../report/content.ts';
 import { paragraph } from '../../../report/template.ts';
@@ -90,10 +90,11 @@ function duplicatesSection({ duplicates, copies, setAside }: ObserveDocument): S
   };
 }
 
-function setAsideSections({ setAside }: ObserveDocument): readonly Section[] {
+function setAsideSections(document: ObserveDocument): readonly Section[] {
+  const { setAside } = document;
   if (setAside.length === 0) return [];
-  const advice =
-    countRepeatsSetAside(setAside) > 0 ? [paragraph('To count these repeats as duplicates, add --count-repeats.')] : [];
+  const repeats = describeRepeatsSetAside(document);
+  const advice = repeats === undefined ? [] : [paragraph(repeats)];
   return [{ title: 'Set aside', blocks: [list(setAside.map(({ message }) => message)), ...advice] }];
 }
 
@@ -102,21 +103,19 @@ const findingSections = ({ findings }: ObserveDocument): readonly Section[] =>
     ? []
     : [{ title: 'Findings', blocks: findings.map((finding) => ({ kind: 'finding', ...finding })) }];
 
-function windowSection({
-  setAside,
-  windows,
-  window,
-  smallestWindows,
-  longestDelay,
-  beyondLongestDelay,
-  largestBurst,
-}: ObserveDocument): Section {
-  const rows = windows.map(({ seconds, caught, escaping, bursts }): Cell[] => [
-    `${printQuantity(seconds, 's')}${seconds === window ? ' (yours)' : ''}`,
-    printEstimate(caught.likely, 'share'),
-    escaping.likely === 0 ? 'none seen' : printEstimate(escaping.likely, 'share'),
-    escaping.likely === 0 ? `below ${printEstimate(escaping.high, 'share')}` : printInterval(escaping, 'share'),
-    escaping.likely === 0 ? '' : bursts.toLocaleString('en'),
+function windowSection(document: ObserveDocument): Section {
+  const { setAside, windows, window, smallestWindows, longestDelay, beyondLongestDelay, largestBurst } = document;
+  const printMissed = ({ seconds, escaping, bursts }: ObservedWindow): readonly Cell[] => {
+    if (escaping.likely > 0)
+      return [printEstimate(escaping.likely, 'share'), printInterval(escaping, 'share'), bursts.toLocaleString('en')];
+    return hasLaterRepeat(document, seconds)
+      ? ['set aside', '', '']
+      : ['none seen', `below ${printEstimate(escaping.high, 'share')}`, ''];
+  };
+  const rows = windows.map((each): Cell[] => [
+    `${printQuantity(each.seconds, 's')}${each.seconds === window ? ' (yours)' : ''}`,
+    printEstimate(each.caught.likely, 'share'),
+    ...printMissed(each),
   ]);
   const smallest = smallestWindows.map(({ caught, seconds, rows: peakRows }): Cell[] => [
     printQuantity(caught, 'share'),
