@@ -51,7 +51,7 @@ export const slow: readonly string[] = [
   'systems/{defaults,product-conditions,reach-the-plan,redelivery,requirements}',
   'tools/measure/{errors,measure-command,row-source,tables}',
   'tools/observe/{command,counts,engines,estimate,exports,files,key-order,process.built,row-filter}',
-  'tools/observe/{set-aside,stray-content}',
+  'tools/observe/{file-names,set-aside,stray-content,write}',
   'tools/settings/{hostile,lambda-stacks,limits,native-registry,reach-the-plan,unread-settings,variable-defaults,written-profile}',
   'tools/settings/{terraform-modules,absent/defaults}',
   'tools/settings/table/{findings,migrations,replay}',

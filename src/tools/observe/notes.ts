@@ -20,13 +20,13 @@ export const printCount = (count: number, noun: string): string =>
  * The repeats that have the same timestamp as the previous event of their key. `late` holds all repeats, and `gap` is
  * the number of the histogram bucket (cell) of their delay.
  */
-function listImmediate({ late, windows }: Summary): readonly RepeatGroup[] {
+function listImmediate({ late, windows }: Pick<Summary, 'late' | 'windows'>): readonly RepeatGroup[] {
   const cells = new DelayCells(windows);
   return late.filter(({ gap }) => cells.at(gap).to === 0);
 }
 
 /** A real resend rarely arrives within the same millisecond, so zero delays point to a problem with the export. */
-export const hasZeroDelays = (summary: Summary): boolean =>
+export const hasZeroDelays = (summary: Pick<Summary, 'late' | 'windows'>): boolean =>
   countEvents(listImmediate(summary)) > 0.5 * countEvents(summary.late);
 
 function describeZeroDelays(summary: Summary): string | undefined {

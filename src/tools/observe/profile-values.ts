@@ -1,64 +1,111 @@
+import { contextOf } from '../../model/index.ts';
+import { constants, type Profile } from '../../model/inputs.ts';
+import { printSignificant } from '../../units/index.ts';
+import { DelayCurve, fractionLaterThan } from './delay-curve.ts';
 import type { ObserveDocument } from './document.ts';
-import type { WrittenValue } from '../../profile/written-value.ts';
-import { printSignificant, type Unit } from '../../units/index.ts';
-import { hasRepeatedLines } from './repeated-lines.ts';
-import { findResendDelay } from './resend-delay.ts';
-import { observeCommentPrefix } from '../../profile/tree.ts';
-
-const hoursPerDay = 24;
+import { hasZeroDelays } from './notes.ts';
+import { type Bounds, printBounds, readBounds, toBounds, type Update } from './profile-update.ts';
+import { hasRepeatedLines, repeatedLinesWarning } from './repeated-lines.ts';
+import type { Repeats } from './repeats.ts';
+import { findCoveredDelay, findResendDelay, hasLaterRepeat } from './resend-delay.ts';
+import { describeRepeatsSetAside } from './set-aside.ts';
+import { raiseTraffic } from './traffic-values.ts';
 
 /**
- * The profile inputs that `observe --write` saves, each with a comment that says which events it was counted from.
- * Inputs that an event log cannot show, such as the maximum replay delay, are not set.
- * @param coveredDelay the latest resend that the profile already allows for, in seconds
+ * What `observe --write` saves to a profile. Inputs that an event log cannot show, such as the maximum replay delay,
+ * are not set.
+ * @param peakRate the profile's peak in msg/s, if it is a rate that does not follow the throughput
  */
-export function profileValues(document: ObserveDocument, coveredDelay: number): readonly WrittenValue[] {
-  const { events, from, to, duplicates, throughput, key } = document;
-  const comment = `${observeCommentPrefix}${events.toLocaleString('en')} events, ${from.slice(0, 10)} to ${to.slice(0, 10)}`;
-  const printRange = (values: readonly number[], unit: Unit): string => {
-    const texts = values.map((value) => printSignificant(value, unit, 3));
-    // `low..likely..high` keeps all three numbers even if two are equal, because `low..high` would imply a likely value
-    // between them.
-    return new Set(texts).size === 1 ? (texts[0] ?? '') : texts.join('..');
-  };
-  const { share, publishedAgain } = duplicates;
-  // If offsets are known, only duplicates at a new offset are producer retries. The others are redeliveries.
-  const resendFraction = publishedAgain === null || share.likely === 0 ? 1 : publishedAgain / share.likely;
-  // The log can have more than one duplicate per message, but a retry rate cannot exceed 100%.
-  const retries = [share.low, share.likely, share.high].map((value) => Math.min(value * resendFraction, 1));
-  const showsRetries = !hasRepeatedLines(document);
-  const delay = findResendDelay(document) ?? 0;
-  const order = key.order === 'interleaved' ? 'ascending' : key.order;
-  const values: Readonly<Record<string, string | undefined>> = {
-    'workload.throughput': printRange(estimateThroughputRange(document), 'msg/s'),
-    'workload.peakFactor': printSignificant(throughput.peakFactor, '1', 3),
-    'producer.retryRate': showsRetries ? printRange(retries, 'share') : undefined,
-    // A log cannot tell a client's retry from a resend, which no idempotent producer removes. It also gives only a lower
-    // bound, so it can lengthen the protection but never shorten it.
-    'producer.upstreamHorizon': delay > coveredDelay ? printSignificant(delay, 's', 3) : undefined,
-    'inbox.key.type': key.type,
-    'inbox.key.length': key.type === 'text' ? String(Math.round(key.bytes)) : undefined,
-    'inbox.key.order': order ?? undefined,
-    'inbox.key.streams': key.order === 'interleaved' ? String(key.streams) : undefined,
-    'inbox.key.jitter': key.order === 'time-ordered' ? String(key.jitter) : undefined,
-  };
-  return Object.entries(values).flatMap(([path, value]) =>
-    value === undefined ? [] : [{ path, value, comment, commentPrefix: observeCommentPrefix }],
-  );
+export function listUpdates(
+  document: ObserveDocument,
+  repeats: Repeats,
+  profile: Profile,
+  peakRate: number | undefined,
+): readonly Update[] {
+  const { type, bytes, order, streams, jitter } = document.key;
+  return [
+    raiseTraffic(document, profile, peakRate),
+    ...(hasRepeatedLines(document)
+      ? [{ values: {}, messages: [`The retry rate and delay were not saved. ${repeatedLinesWarning}`] }]
+      : [...splitDuplicateRate(document, repeats, profile), raiseResendDelay(document, profile)]),
+    {
+      values: {
+        'inbox.key.type': type,
+        'inbox.key.length': type === 'text' ? String(Math.round(bytes)) : undefined,
+      },
+    },
+    {
+      values: {
+        'inbox.key.order': order === 'interleaved' ? 'ascending' : (order ?? undefined),
+        'inbox.key.streams': order === 'interleaved' ? String(streams) : undefined,
+        'inbox.key.jitter': order === 'time-ordered' ? String(jitter) : undefined,
+      },
+    },
+  ];
+}
+
+/** How long the producer's client retries a send, in seconds. Undefined if its retries never reach the log. */
+function findRetryTime(profile: Profile): number | undefined {
+  const { value } = contextOf(profile);
+  if (value('producer.removesRetries') === 1) return undefined;
+  const origin = profile.inputs.get('horizons.producerRetry')?.origin;
+  // Earlier releases saved the delay of the latest duplicate there, whatever its cause.
+  const isObserved = origin?.kind === 'file' && origin.counted !== undefined;
+  return (isObserved ? undefined : value('horizon.producerRetry')) ?? constants.assumedRetryDelay.value;
 }
 
 /**
- * Messages per second as [quietest day, mean, busiest day], or only the mean without two whole days of hourly counts.
+ * Splits the duplicates into the client's retries, which an idempotent producer removes, and resends, which it does
+ * not. Known redeliveries are neither.
  */
-function estimateThroughputRange({ hours, throughput }: ObserveDocument): readonly number[] {
-  const starts = hours.map((hour) => Date.parse(hour.from));
-  const isHourly = starts.every((start, index) => index === 0 || start - (starts[index - 1] ?? 0) === 3_600_000);
-  const days = Math.floor((hours.length - 1) / hoursPerDay);
-  if (!isHourly || days < 2) return [throughput.mean];
-  // The first hour is skipped, because the log may cover only part of it.
-  const rates = Array.from({ length: days }, (_, index) => {
-    const dayHours = hours.slice(1 + index * hoursPerDay, 1 + (index + 1) * hoursPerDay);
-    return dayHours.reduce((sum, { messages }) => sum + messages, 0) / (hoursPerDay * 3600);
-  });
-  return [Math.min(throughput.mean, ...rates), throughput.mean, Math.max(throughput.mean, ...rates)];
+function splitDuplicateRate({ duplicates }: ObserveDocument, { span }: Repeats, profile: Profile): readonly Update[] {
+  const retryTime = findRetryTime(profile);
+  const curve = new DelayCurve(span, []);
+  const estimate = (select: (resentFraction: number) => number): Bounds => {
+    const { low, likely, high } = curve.estimateRate(({ kind, age, gapWeight }) =>
+      kind === 'redelivered' ? 0 : gapWeight * select(retryTime === undefined ? 1 : fractionLaterThan(retryTime, age)),
+    );
+    // The log can have more than one duplicate per message, but these rates cannot exceed 100%.
+    return [Math.min(low, 1), Math.min(likely, 1), Math.min(high, 1)];
+  };
+  const [retries, resends] = [estimate((resent) => 1 - resent), estimate((resent) => resent)];
+  const retryUpdate: Update = {
+    values: { 'producer.retryRate': printBounds(retries, 'share') },
+    messages: [
+      hasZeroDelays(span) &&
+        'retry-rate may include later resends, because most duplicates have the timestamp of their original.',
+    ],
+  };
+  const reason =
+    retryTime === undefined
+      ? 'The producer is idempotent, so duplicates'
+      : `Duplicates later than the producer's retry time of ${printSignificant(retryTime, 's', 3)}`;
+  const caveat = duplicates.redelivered === null ? ' Without --partition and --offset, they include redeliveries.' : '';
+  const resendUpdate: Update = {
+    values: { 'producer.upstreamRetryRate': printBounds(resends, 'share') },
+    messages: [`${reason} count as upstream resends, not in retry-rate.${caveat}`],
+  };
+  // A saved rate of 0 would tell the planner that there are no resends, which a log cannot show.
+  return [...(retryTime === undefined ? [] : [retryUpdate]), ...(resends[1] === 0 ? [] : [resendUpdate])];
+}
+
+/** A log gives only a lower bound of the delay, so it can lengthen the protection but never shorten it. */
+function raiseResendDelay(document: ObserveDocument, profile: Profile): Update {
+  const delay = findResendDelay(document) ?? 0;
+  const covered = findCoveredDelay(profile);
+  const stated = readBounds(profile.inputs.get('producer.upstreamHorizon'));
+  const repeats = describeRepeatsSetAside(document);
+  const missesRepeats = hasLaterRepeat(document, Math.max(delay, covered));
+  const [seen, limit] = [delay, covered].map((seconds) => printSignificant(seconds, 's', 3));
+  const kept = stated
+    ? `Kept resend-delay at ${limit}. The log shows ${seen}.`
+    : `Did not save resend-delay: the log shows ${seen}, which is within the assumed ${limit}. Set it from the retry limits of your producers and their callers.`;
+  return {
+    values: { 'producer.upstreamHorizon': delay > covered ? printBounds(toBounds(delay), 's', stated) : undefined },
+    messages: [
+      delay > 0 && delay <= covered && !missesRepeats && kept,
+      repeats !== undefined &&
+        `The saved values exclude what was set aside${missesRepeats ? ', and resend-delay does not cover it' : ''}: ${repeats}`,
+    ],
+  };
 }

@@ -1,5 +1,5 @@
 import type { ObserveDocument } from './document.ts';
-import { constants } from '../../model/inputs.ts';
+import { constants, isExplicit, type Profile, quantity } from '../../model/inputs.ts';
 import { printSignificant } from '../../units/index.ts';
 import { hasRepeatedLines } from './repeated-lines.ts';
 import { describeRepeatsSetAside } from './set-aside.ts';
@@ -14,14 +14,14 @@ export function findResendDelay(document: ObserveDocument): number | undefined {
 }
 
 /**
- * The latest resend that a profile allows for, in seconds: its `resend-delay`, or else the assumed one within its
- * stated windows.
+ * The latest resend that a profile allows for, in seconds: its own or its source's `resend-delay`, or else the assumed
+ * one within its stated windows.
  */
-export function findCoveredDelay(stated: ReadonlyMap<string, { readonly value: unknown }>): number {
-  const [delay, ...windows] = ['producer.upstreamHorizon', 'inbox.window', 'inbox.shortWindow.length']
-    .map((path) => stated.get(path)?.value)
-    .map((value) => (typeof value === 'number' ? value : undefined));
-  return delay ?? Math.min(constants.assumedResendDelay.value, ...windows.map((window) => window ?? Infinity));
+export function findCoveredDelay(profile: Profile): number {
+  const windows = (['inbox.window', 'inbox.shortWindow.length'] as const)
+    .filter((path) => isExplicit(profile, path))
+    .map((path) => quantity(profile, path) ?? Infinity);
+  return quantity(profile, 'producer.upstreamHorizon') ?? Math.min(constants.assumedResendDelay.value, ...windows);
 }
 
 /** Whether a repeat that was set aside came more than `seconds` after the first event of its key. */

@@ -101,7 +101,7 @@ test('gives the same report from the printed query as from the files', async () 
 });
 
 test('writes a profile whose plan cites the log', async () => {
-  const profile = 'workload:\n  # from the dashboard\n  throughput: 5 msg/s # a guess\ninbox: {window: 7 d}\n';
+  const profile = 'workload:\n  # from the dashboard\n  throughput: 5 msg/day # a guess\ninbox: {window: 7 d}\n';
   const cwd = folderWith({ 'events.csv': csv, 'service.yaml': profile });
   await run(cwd, 'events.csv', ...columns, '--write', 'service.yaml');
   const written = readFileSync(join(cwd, 'service.yaml'), 'utf8');

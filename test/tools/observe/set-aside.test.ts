@@ -90,10 +90,10 @@ describe('60,000 keys over 30 d, of which 300 recur, with a 7 d window', () => {
 
   test('--write says what it left out, and saves the counted repeats even if the run fails', async () => {
     const cwd = folderOf({ after: [10] });
-    expect((await run(cwd, `${log} --write a.yaml`)).stderr).toContain('exclude 300 set-aside repeats');
+    expect((await run(cwd, `${log} --write a.yaml`)).stderr).toContain('does not cover it: 300 set-aside repeats');
     expect(await run(cwd, `${check} --count-repeats --write a.yaml`)).toMatchObject({ code: 1 });
     const profile = readFileSync(join(cwd, 'a.yaml'), 'utf8');
-    expect(profile).toMatch(/retryRate: \S+\.\.0\.7\d+%\.\./);
+    expect(profile).toMatch(/upstreamRetryRate: \S+\.\.0\.7\d+%\.\./);
     expect(profile).toMatch(/upstreamHorizon: 10 d/);
   });
 });
@@ -115,7 +115,7 @@ describe('repeats that were set aside after 2 d, beside duplicates after 1 min',
 
   test('are not reported as covered by --write', async () => {
     const { stderr } = await run(folderWith(files), `${log} --write a.yaml`);
-    expect(stderr).not.toContain('allows for');
+    expect(stderr).not.toContain('within the assumed');
     expect(stderr).toMatch(/30 set-aside repeats.* --count-repeats/s);
   });
 });

@@ -84,7 +84,7 @@ const resultFlags = {
   write: {
     type: 'string',
     group: 'Output',
-    describe: 'Save the measured values to this profile.',
+    describe: 'Save the measured values to this profile. Its throughput, peak and resend-delay are only raised.',
     example: 'service.yaml',
   },
   ...reportFlags('observe'),

@@ -1,27 +1,20 @@
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { splitColumnLists } from '../../../tools/observe/columns.ts';
-import { printCount } from '../../../tools/observe/notes.ts';
-import { countRepeatsSetAside, listSkipped } from '../../../tools/observe/set-aside.ts';
+import { listSkipped } from '../../../tools/observe/set-aside.ts';
 import { type SummaryWithNotes, standardWindows } from '../../../tools/observe/summary.ts';
 import { findQueryDialect } from '../../../tools/observe/dialects.ts';
 import { resolveTimeZone } from '../../../tools/observe/time-zone.ts';
 import { findQueryWindow, estimateDuplicates } from '../../../tools/observe/estimate.ts';
-import { profileValues } from '../../../tools/observe/profile-values.ts';
+import { splitRepeats } from '../../../tools/observe/repeats.ts';
 import { summaryQuery } from '../../../tools/observe/query.ts';
-import { hasRepeatedLines, repeatedLinesWarning } from '../../../tools/observe/repeated-lines.ts';
-import { findCoveredDelay, findResendDelay, hasLaterRepeat } from '../../../tools/observe/resend-delay.ts';
 import type { ObserveDocument } from '../../../tools/observe/document.ts';
 import { type Fault, InputError } from '../../../errors/input-error.ts';
 import { choosePolicy, type FailOn } from '../../../gate/fail-on.ts';
-import { writeValue } from '../../../profile/written-value.ts';
 import { decodeText } from '../../../files/text.ts';
 import { version } from '../../../version.ts';
 import { command } from '../../command.ts';
 import { readBoundedBytes, readBoundedStream } from '../../../files/bounded-bytes.ts';
-import { nameKey } from '../../../profile/input-names.ts';
-import { readStatedInputs } from '../../../profile/index.ts';
-import { profileSources, recordFileRead, readProfile, describeReadError } from '../../../files/profile-files.ts';
+import { recordFileRead, describeReadError } from '../../../files/profile-files.ts';
 import type { Io } from '../../io.ts';
 import {
   readColumnFlags,
@@ -93,7 +86,10 @@ export const observe = command({
       {
         document: 'observe',
         read: async () => {
-          const write = args.write === undefined ? undefined : openProfileWriter(args.write, io);
+          const write =
+            args.write === undefined
+              ? undefined
+              : await (await import('./write-profile.ts')).openProfileWriter(args.write, io);
           const log = validateLog(await readLog(logs, args, options, io));
           requireWindow(window ?? findQueryWindow(log.summary), failOn);
           if (countsRepeats === true && !log.summary.hasScheduleDetail) throw new InputError([outdatedSummaryError]);
@@ -101,7 +97,8 @@ export const observe = command({
         },
         compute: ({ summary, notes, unreadFiles }) =>
           estimateDuplicates(summary, { version, window, notes, unreadFiles, countsRepeats }),
-        verdict: (document, { write }) => judge(document, failOn, write?.(document) ?? []),
+        verdict: async (document, { write, summary }) =>
+          judge(document, failOn, (await write?.(document, splitRepeats(summary, countsRepeats === true))) ?? []),
       },
       args,
       io,
@@ -242,30 +239,4 @@ async function readSummaryText(file: string, io: Io): Promise<string> {
   if (bytes.length > maxSummaryBytes) throw createReadError('it is larger than 64 MiB');
   if (file !== '-') recordFileRead(file, io.cwd, io.filesRead);
   return decodeText(bytes);
-}
-
-/**
- * Opens the profile of `--write`, and returns a function that saves the measured values to it and returns the messages
- * to print. Opening it up front reports an unwritable file before a long read.
- */
-function openProfileWriter(file: string, io: Io): (document: ObserveDocument) => readonly string[] {
-  const target = openOutput(file, io, { force: true, flag: '--write' });
-  const profile = existsSync(resolve(io.cwd, file)) ? readProfile(file, io.cwd) : { name: file, text: '' };
-  const coveredDelay = findCoveredDelay(readStatedInputs({ profile }, profileSources(io.cwd)));
-  return (document) => {
-    const values = profileValues(document, coveredDelay);
-    // A new key is inserted at the top of its section, so writing the values in reverse preserves their order.
-    target.write(values.toReversed().reduce((text, value) => writeValue(profile.name, text, value), profile.text));
-    // Repeats of a key are "set aside", and not counted as duplicates, if they look like scheduled jobs or outliers.
-    const repeats = countRepeatsSetAside(document.setAside);
-    return [
-      `Updated ${profile.name}: ${values.map(({ path }) => nameKey(path)).join(', ')}.`,
-      hasRepeatedLines(document) && `The retry rate and delay were not saved. ${repeatedLinesWarning}`,
-      (findResendDelay(document) ?? Infinity) <= coveredDelay &&
-        !hasLaterRepeat(document, coveredDelay) &&
-        'resend-delay was not saved, because the profile already allows for a later resend than the log shows.',
-      repeats > 0 &&
-        `The saved values exclude ${printCount(repeats, 'set-aside repeat')}. To count repeats as duplicates, add --count-repeats.`,
-    ].filter((line) => line !== false);
-  };
 }
