@@ -14,7 +14,7 @@ const skipDescriptions: Readonly<Record<SkipReason, readonly [noun: string, reas
   'no-zone': ['event', 'timestamp has no UTC offset although the others do (use --zone to include it)'],
   'implausible-time': [
     'event',
-    'implausible timestamp, before 2000 or after 2099 (a placeholder or a truncated number)',
+    'implausible timestamp, before 2000 or after 2099 (a placeholder, a truncated number or a spreadsheet serial date)',
   ],
   'no-key-or-time': ['event', 'no key or no timestamp'],
 };
