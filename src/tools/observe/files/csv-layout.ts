@@ -61,8 +61,9 @@ export function detectCsvLayout(lines: readonly string[], columns: Columns, file
   const nested = firstRow.flatMap((cell, index) => listJsonPaths(cell).map((path) => `${names[index]}.${path}`));
   const missing = listFields(columns, names).filter(({ path }) => findRootColumn(path, names) === undefined);
   const faults = missing.map((field) => describeMissingField(field, [...names, ...nested], file));
-  // A line with several names may be the header or a title, so the limit is named unless a name was only mistyped.
-  const mayBeBelow = lines.length > maxPreambleLines && faults.every(({ suggestion }) => suggestion === undefined);
+  // What looks like a header may be a title, so the limit is named unless a name was only left out or mistyped.
+  const isAbsent = faults.every(({ given, suggestion }) => given !== undefined && suggestion === undefined);
+  const mayBeBelow = lines.length > maxPreambleLines && (header === undefined || isAbsent);
   const details = [`Only the first ${maxPreambleLines} lines are searched for the header.`];
   throw new InputError(faults.map((fault, index) => (mayBeBelow && index === 0 ? { ...fault, details } : fault)));
 }
