@@ -8,7 +8,7 @@ export const starter = fileURLToPath(new URL('../../bin/dedup-planner.js', impor
 /** Runs the built program as a process of its own, as a user does. */
 export function runBuilt(argv: readonly string[], world: Omit<World, 'terminal'> = {}): Outcome {
   const { status, stdout, stderr } = spawnSync(process.execPath, [starter, ...argv], {
-    input: world.stdin ?? '',
+    input: typeof world.stdin === 'function' ? world.stdin() : (world.stdin ?? ''),
     env: { PATH: process.env['PATH'], ...world.env },
     cwd: world.cwd,
     encoding: 'utf8',

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Finding } from '../../../src/model/index.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 
@@ -51,8 +52,10 @@ async function planAfterWriting(resend: number, profile: string) {
   await runInMemory(['observe', 'log.csv', ...columns, ...offsets, '--write', 'service.yaml'], { cwd });
   const flags = '--source kafka --database postgres --throughput 3000/s --samples 100 --json'.split(' ');
   const { stdout } = await runInMemory(['plan', 'service.yaml', ...flags], { cwd });
-  const { summary }: { summary: { safe: boolean; window: number } } = JSON.parse(stdout);
-  return { written: readFileSync(join(cwd, 'service.yaml'), 'utf8'), summary };
+  const { summary, findings }: { summary: { safe: boolean; window: number }; findings: readonly Finding[] } =
+    JSON.parse(stdout);
+  const problems = findings.filter(({ level }) => level !== 'info').map(({ level, rule }) => `${level} ${rule}`);
+  return { written: readFileSync(join(cwd, 'service.yaml'), 'utf8'), summary, problems };
 }
 
 test.each([
@@ -77,10 +80,15 @@ test.each([
   expect(summary.window).toBeCloseTo(window);
 });
 
-test.each(['design: inbox-table\nwindow: 1h\nreplay: none\n', 'design: stored-offsets\nresend-window: 1h\n'])(
-  'after --write, a window that the log shows to be too short is unsafe: %j',
-  async (profile) => {
-    expect((await planAfterWriting(10 * minute, profile)).summary.safe).toBe(true);
-    expect((await planAfterWriting(5 * hour, profile)).summary.safe).toBe(false);
-  },
-);
+test('after --write, an inbox window that the log shows to be too short is unsafe', async () => {
+  const profile = 'design: inbox-table\nwindow: 1h\nreplay: none\n';
+  expect((await planAfterWriting(10 * minute, profile)).summary.safe).toBe(true);
+  expect((await planAfterWriting(5 * hour, profile)).summary.safe).toBe(false);
+});
+
+test('after --write, a resend window fails if the log shows a later resend, and otherwise needs a stated delay', async () => {
+  const profile = 'design: stored-offsets\nresend-window: 1h\n';
+  expect((await planAfterWriting(10 * minute, profile)).problems).toEqual(['warning window.resend-delay-unknown']);
+  expect((await planAfterWriting(10 * minute, `${profile}resend-delay: 30min\n`)).summary.safe).toBe(true);
+  expect((await planAfterWriting(5 * hour, profile)).problems).toContain('failure window.resend-not-covered');
+});

@@ -144,7 +144,8 @@ describe('2% of duplicates', () => {
   test("do not shorten the source's own resend delay", async () => {
     // Stripe retries a webhook for three days.
     const written = await write(printRepeats(1.5 * day), { 'p.yaml': 'source: stripe\nsource.pushes: false\n' });
-    expect(read(written, 'producer.upstreamHorizon')).toBeGreaterThanOrEqual(3 * day);
+    expect(written.text).not.toContain('resend-delay');
+    expect(read(written, 'producer.upstreamHorizon') / day).toBeCloseTo(3, 2);
   });
 });
 

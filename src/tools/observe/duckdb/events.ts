@@ -103,7 +103,7 @@ function selectTime(
 ): { readonly sql: string; readonly type: string } {
   const [field] = fields;
   if (field === undefined || fields.length > 1)
-    return { sql: fields.map((field) => selectText(field)).join(` || ' ' || `), type: 'VARCHAR' };
+    return { sql: fields.map((each) => selectText(each)).join(` || ' ' || `), type: 'VARCHAR' };
   const reject = (message: string): InputError =>
     new InputError([
       {
