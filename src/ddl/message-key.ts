@@ -9,7 +9,7 @@ const nilDigits = nilUuid.replaceAll('-', '');
 const nilUuids = [nilUuid, nilDigits];
 
 /** What JavaScript, Java, PHP, Python, Lua, Go and C print when a missing value is formatted as text. */
-export const missingWords: readonly string[] = [
+const missingWords: readonly string[] = [
   'undefined',
   'null',
   'NULL',
