@@ -52,7 +52,7 @@ function tryParse(text: string, unit: Unit): number | QuantityFault {
   if (text.length > MAX_QUANTITY_LENGTH) {
     return { fault: `is ${text.length} characters long; the limit is ${MAX_QUANTITY_LENGTH}` };
   }
-  const normalizedText = stripImpliedPeriod(normalize(text), unit);
+  const normalizedText = stripImpliedPeriod(ungroupRatio(normalize(text)), unit);
   if (normalizedText === '') return { fault: text === '' ? 'is empty' : 'is blank' };
   const expectation = EXPECTATIONS[unit];
   const duration = readIsoDuration(normalizedText) ?? readClock(normalizedText, unit);
@@ -62,6 +62,12 @@ function tryParse(text: string, unit: Unit): number | QuantityFault {
       : (duration ?? readPhrase(normalizedText, expectation));
   return 'fault' in quantity ? quantity : convertToUnit(unit, expectation, normalizedText, quantity);
 }
+
+/** Removes the dots of a ratio such as `1 in 2.000`. It counts whole things, so they can only separate thousands. */
+const ungroupRatio = (text: string): string =>
+  /^[\d., ]+(?:in|(?:out )?of|\/) ?[1-9]\d{0,2}(?:\.\d{3})+$/i.test(text)
+    ? text.replaceAll(/(?<![\d.,])[1-9]\d{0,2}(?:\.\d{3})+(?!\d)/g, (number) => number.replaceAll('.', ''))
+    : text;
 
 /**
  * Removes the optional period from a growth rate (always per year) or a cost (always per month). Also rewrites `$500`
