@@ -11,7 +11,7 @@ import type {
 } from '../../systems/setting.ts';
 import { findDefault, isAssumedAnyway } from './absent.ts';
 import { listExcerpts } from './excerpts.ts';
-import { startsWithDays, parseSettingValue } from './parse-value.ts';
+import { mayGroupThousands, startsWithDays, parseSettingValue } from './parse-value.ts';
 import type { Line, SettingsSection } from './section.ts';
 import { isEmpty, normalizeSettingName, textOf, type Place } from './tree.ts';
 
@@ -349,7 +349,9 @@ function explainUnusableValue(setting: Setting, line: Line, view: SectionView): 
   if (input === undefined) return [];
   const { node } = line;
   if (node.kind === 'scalar' && (node.value === null || node.value === '')) return [];
-  const hint = /\s[#!;]/.test(textOf(node) ?? '') ? '; a comment on the same line is part of the value' : '';
+  const text = textOf(node) ?? '';
+  const comment = /\s[#!;]/.test(text) ? '; a comment on the same line is part of the value' : '';
+  const hint = mayGroupThousands(text) ? '; if the dot separates thousands, remove it' : comment;
   const why =
     node.kind === 'resource'
       ? 'refers to a value that is known only at deployment'

@@ -23,7 +23,7 @@ export function parseSettingValue(node: Node, measure: SettingUnit): SettingValu
     case 'switch':
       return parseBoolean(text);
     case 'count':
-      return /^[+-]?\d+(?:\.0+)?$/.test(text) ? Number(text) : undefined;
+      return /^[+-]?\d+(?:\.0+)?$/.test(text) && !mayGroupThousands(text) ? Number(text) : undefined;
     case 'share':
       return /^\+?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i.test(text) ? Number(text) : undefined;
     case 'redis bytes':
@@ -36,6 +36,9 @@ export function parseSettingValue(node: Node, measure: SettingUnit): SettingValu
       return parseDuration(text, measure);
   }
 }
+
+/** Whether the dot may separate thousands, as in `300.000`. With a larger unit it does not: Google prints `1.500s`. */
+export const mayGroupThousands = (text: string): boolean => /^[1-9]\d{0,2}\.\d{3} ?(?:ms|B)?$/.test(text);
 
 function parseList(node: Node, measure: 'words' | 'times ns' | 'times s'): SettingValue | undefined {
   const items = node.kind === 'list' ? node.items : [node];
@@ -64,6 +67,7 @@ const decimal = '[+-]?\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?';
  * (`1.00:30:00`), or a bare number in `unit`.
  */
 function parseDuration(text: string, unit: keyof typeof seconds): number | undefined {
+  if (mayGroupThousands(text)) return undefined;
   if (new RegExp(`^${decimal}$`, 'i').test(text)) return toSeconds(Number(text) * seconds[unit], Number(text), unit);
   const iso =
     /^P(?:(\d+(?:\.\d+)?)W)?(?:(\d+(?:\.\d+)?)D)?(?:T(?:(\d+(?:\.\d+)?)H)?(?:(\d+(?:\.\d+)?)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(
@@ -107,7 +111,7 @@ function secondsPerUnit(name: string): number {
 /** Converts a size to bytes. Prefixes are powers of 1024, as in PostgreSQL and most brokers. */
 function parseSize(text: string, unit: 'B' | 'kB' | 'MB'): number | undefined {
   const match = new RegExp(`^(${decimal})\\s*(B|[kKmMgGtT]i?B?)?$`).exec(text);
-  if (match === null) return undefined;
+  if (match === null || mayGroupThousands(text)) return undefined;
   const [, amount = '', suffix] = match;
   if (suffix === undefined) return Number(amount) < 0 ? Number(amount) : Number(amount) * bytes[unit];
   const power = ['b', 'k', 'm', 'g', 't'].indexOf((suffix[0] ?? 'b').toLowerCase());

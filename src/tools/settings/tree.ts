@@ -156,6 +156,17 @@ export const unresolved = (why: string, place: Place, variables: readonly string
   place,
 });
 
+/**
+ * Creates an entry with an unknown value for each match of `names` in a text that assigns nothing in its syntax. Those
+ * that are settings are then reported as not read.
+ */
+export const listUnassigned = (text: string, names: RegExp, place: Place, why: string): readonly SettingEntry[] =>
+  [...text.matchAll(names)].map(([key]) => ({
+    key,
+    place,
+    value: traceUnresolved(unresolved(why, place), [scalar(text, place)]),
+  }));
+
 /** Records what an unresolved value depends on, so that a comparison with a baseline detects edits to those sources. */
 export const traceUnresolved = (result: Node, sources: readonly (Node | undefined)[]): Node =>
   result.kind === 'unresolved' ? { ...result, sources: sources.filter((source) => source !== undefined) } : result;

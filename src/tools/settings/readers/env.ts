@@ -1,9 +1,12 @@
 import { parse } from 'dotenv';
-import { mapping, type Node, NodeLimit, scalar, type SettingEntry } from '../tree.ts';
+import { listUnassigned, mapping, type Node, NodeLimit, scalar, type SettingEntry } from '../tree.ts';
 
 /** The start of a line that may assign a variable. Only the parser can tell whether it is inside a quoted value. */
 const assignment = /^[ \t]*(?:export[ \t]+)?(?=[\w.-]+[ \t]*[=:])/;
 const lineTag = /__line(\d+)__/g;
+const quotesAndComments = /(?<=[=:\s])(?:"(?:\\.|[^"\\])*"|'[^']*')|(?<!\S)#.*/g;
+/** An assignment after a command or another assignment, as in `declare -x A_B=1` or `setenv A_B 1`. */
+const shellAssignment = /(?<=[\s;:])(?=\w*_)[A-Z]\w*(?==|[ \t]+\d)/g;
 
 /** Parses a `.env` file. */
 export function readEnvironment(text: string, file: string): readonly Node[] {
@@ -21,6 +24,15 @@ export function readEnvironment(text: string, file: string): readonly Node[] {
     const plain = value.replaceAll(lineTag, '').replaceAll('\\"', '"');
     return { key: name.replaceAll(lineTag, ''), place, value: scalar(plain, place) };
   });
-  const [first] = entries;
-  return first === undefined ? [] : [mapping(entries, first.place)];
+  // A quoted text assigns nothing. A digit takes its place as a value, and its line breaks keep the line numbers.
+  const unread = tagged
+    .join('\n')
+    .replaceAll(quotesAndComments, (skipped) => (skipped.startsWith('#') ? '' : `0${skipped.replaceAll(/[^\n]/g, '')}`))
+    .split('\n')
+    .flatMap((line, index) =>
+      listUnassigned(` ${line}`, shellAssignment, { file, line: index + 1 }, 'its line is not a single NAME=value'),
+    );
+  for (const { place } of unread) nodeLimit.spend(place.line, 1);
+  const all = [...entries, ...unread].toSorted((left, right) => left.place.line - right.place.line);
+  return all[0] === undefined ? [] : [mapping(all, all[0].place)];
 }

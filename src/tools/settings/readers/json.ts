@@ -9,6 +9,7 @@ import {
   rejectFile,
   scalar,
 } from '../tree.ts';
+import { mayGroupThousands } from '../parse-value.ts';
 
 /** Parses JSON. Comments and trailing commas are allowed. */
 export function readJson(text: string, file: string): readonly Node[] {
@@ -20,15 +21,23 @@ export function readJson(text: string, file: string): readonly Node[] {
   if (first !== undefined) rejectFile({ file, line: lines.lineAt(first.offset) }, 'is not valid JSON');
   if (root === undefined) return [];
   const nodeLimit = new NodeLimit(file);
-  return [convertNode(root, file, lines, nodeLimit, 0)];
+  return [convertNode(root, { file, text, lines, nodeLimit }, 0)];
 }
 
-function convertNode(parsed: Parsed, file: string, lines: LineStarts, nodeLimit: NodeLimit, depth: number): Node {
+interface Source {
+  readonly file: string;
+  readonly text: string;
+  readonly lines: LineStarts;
+  readonly nodeLimit: NodeLimit;
+}
+
+function convertNode(parsed: Parsed, source: Source, depth: number): Node {
+  const { file, text, lines, nodeLimit } = source;
   const place = { file, line: lines.lineAt(parsed.offset) };
   nodeLimit.spend(place.line, depth);
   const children = parsed.children ?? [];
   if (parsed.type === 'array') {
-    return { kind: 'list', items: children.map((item) => convertNode(item, file, lines, nodeLimit, depth + 1)), place };
+    return { kind: 'list', items: children.map((item) => convertNode(item, source, depth + 1)), place };
   }
   if (parsed.type === 'object') {
     const entries = children.flatMap(({ children: pair = [] }): SettingEntry[] => {
@@ -38,13 +47,14 @@ function convertNode(parsed: Parsed, file: string, lines: LineStarts, nodeLimit:
         {
           key: String(key.value),
           place: { file, line: lines.lineAt(key.offset) },
-          value: convertNode(value, file, lines, nodeLimit, depth + 1),
+          value: convertNode(value, source, depth + 1),
         },
       ];
     });
     return mapping(entries, place);
   }
-  const value: unknown = parsed.value;
+  const written = text.slice(parsed.offset, parsed.offset + parsed.length);
+  const value: unknown = mayGroupThousands(written) ? written : parsed.value;
   const scalarValue =
     typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string' ? value : null;
   return scalar(scalarValue, place);

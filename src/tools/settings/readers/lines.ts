@@ -1,4 +1,5 @@
 import {
+  listUnassigned,
   NodeLimit,
   type SettingEntry,
   mapping,
@@ -39,7 +40,6 @@ export function readIni(text: string, file: string): readonly Node[] {
   for (const { line, place } of listLines(text, file)) {
     const name = /^\s*\[([^\]]*)\]\s*(?:[#;].*)?$/.exec(line)?.[1]?.trim();
     const [, indent = '', key, value = ''] = /^(\s*)([\w.-]+)\s*[=:](.*)$/.exec(line) ?? [];
-    if (name === undefined && key === undefined) continue;
     nodeLimit.spend(place.line, 1);
     if (name !== undefined) {
       entries = sections.get(name) ?? [];
@@ -52,11 +52,19 @@ export function readIni(text: string, file: string): readonly Node[] {
     } else if (key !== undefined) {
       entries.push({ key, place, value: scalar(unquote(value), place) });
       keyIndent = indent.length;
-    }
+    } else entries.push(...listMalformed(line, place));
   }
   const [first] = root;
   return first === undefined ? [] : [mapping(root, first.place)];
 }
+
+const listMalformed = (line: string, place: Place): readonly SettingEntry[] =>
+  listUnassigned(
+    line.slice(0, 200),
+    /(?<!\S)[a-z][\w.-]*(?=\s*[:=]|\s+[^\s=:]+\s*$)/gi,
+    place,
+    'its line is not valid in this format',
+  );
 
 /** The lines that are neither comments nor blank. */
 const listLines = (text: string, file: string): readonly { readonly line: string; readonly place: Place }[] =>
@@ -74,11 +82,10 @@ function readEntries(
   read: (line: string) => readonly [string, string] | undefined,
 ): readonly Node[] {
   const nodeLimit = new NodeLimit(file);
-  const entries = listLines(text, file).flatMap(({ line, place }): SettingEntry[] => {
+  const entries = listLines(text, file).flatMap(({ line, place }): readonly SettingEntry[] => {
     const pair = read(line);
-    if (pair === undefined) return [];
     nodeLimit.spend(place.line, 1);
-    return [{ key: pair[0], place, value: scalar(pair[1], place) }];
+    return pair === undefined ? listMalformed(line, place) : [{ key: pair[0], place, value: scalar(pair[1], place) }];
   });
   return entries.length === 0 ? [] : [mapping(entries, { file, line: entries[0]?.place.line ?? 1 })];
 }

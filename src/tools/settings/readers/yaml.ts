@@ -13,6 +13,8 @@ import {
   type Scalar,
   type YAMLMap,
 } from 'yaml';
+import { settingsKinds } from '../../../systems/settings-registry.ts';
+import { mayGroupThousands } from '../parse-value.ts';
 import {
   entriesOf,
   itemsOf,
@@ -20,10 +22,13 @@ import {
   maxNestingDepth,
   type Node,
   NodeLimit,
+  normalizeSettingName,
   type Place,
   rejectFile,
   scalar,
   type SettingEntry,
+  type SettingMapping,
+  listUnassigned,
   traceUnresolved,
   unresolved,
 } from '../tree.ts';
@@ -124,22 +129,54 @@ class TreeBuilder {
       const entries = this.#convertEntries(parsed, place, depth);
       return mapping(applyMergeKeys(this.#isForKubernetes ? doubtKeysBeforeMerge(entries) : entries), place);
     }
-    return isScalar(parsed) ? convertScalar(parsed, place) : scalar(null, place);
+    if (!isScalar(parsed)) return scalar(null, place);
+    return (depth === 0 ? this.#readUnsplit(parsed, 0) : undefined) ?? convertScalar(parsed, place);
   }
 
   #convertEntries({ items }: YAMLMap, parent: Place, depth: number): readonly SettingEntry[] {
-    return items.map(({ key, value }) => {
+    return items.flatMap(({ key, value }) => {
       const place = isNode(key) ? this.#placeAt(key.range?.[0] ?? 0) : parent;
       const name = isNode(key) ? this.#resolve(key, place) : undefined;
+      const unsplit = value === null ? this.#readUnsplit(key, 0) : undefined;
+      if (unsplit !== undefined) return unsplit.entries;
       return {
         // Under a %YAML 1.1 directive, the value of a merge key is a symbol.
         key: isScalar(name) ? String(typeof name.value === 'symbol' ? name.source : name.value) : '',
         place,
-        value: isNode(value) ? this.convertNode(value, depth + 1) : scalar(null, place),
+        value:
+          this.#readUnsplit(value, place.line) ??
+          (isNode(value) ? this.convertNode(value, depth + 1) : scalar(null, place)),
         ...(depth === 0 && isMap(value) && value.anchor !== undefined && { isTemplate: true }),
       };
     });
   }
+
+  /**
+   * Marks the settings in a text such as `max-poll-records:1200` as unread. Without the space, YAML sees no key.
+   * @param keyLine the line of the parent's key, on which such a text is an ordinary value
+   */
+  #readUnsplit(parsed: unknown, keyLine: number): SettingMapping | undefined {
+    if (!isScalar(parsed) || parsed.type !== 'PLAIN' || !/^[a-z][\w.-]* ?[:=]/i.test(parsed.source ?? ''))
+      return undefined;
+    const place = this.#placeAt(parsed.range?.[0] ?? 0);
+    const entries = listUnassigned(
+      parsed.source ?? '',
+      /(?<!\S)[a-z][\w.-]*(?= ?[:=])/gi,
+      place,
+      'YAML needs a colon and a space after a key',
+    );
+    return place.line > keyLine && entries.some(({ key }) => isSettingName(key)) ? mapping(entries, place) : undefined;
+  }
+}
+
+/** Tells a key from the start of a value such as `localhost:9092`. Either may have a prefix that the other lacks. */
+function isSettingName(key: string): boolean {
+  const written = normalizeSettingName(key);
+  return settingsKinds.some(({ settings }) =>
+    settings.some(({ names }) =>
+      names.some((name) => written.endsWith(normalizeSettingName(name)) || name.endsWith(`.${key}`)),
+    ),
+  );
 }
 
 /**
@@ -180,6 +217,7 @@ function convertScalar({ value, source = '', type }: Scalar, place: Place): Node
     // Most programs still read YAML 1.1, where 1_000 is a number and 0100 is 64.
     if (/^0+[1-7][0-7]+$/.test(source))
       return unresolved('some programs read a number with a leading zero as octal', place);
+    if (mayGroupThousands(source)) return scalar(source, place);
     if (/^[-+]?\d+(?:_\d+)+$/.test(source)) return scalar(Number(source.replaceAll('_', '')), place);
   }
   if (typeof value === 'number' || typeof value === 'boolean' || typeof value === 'string') return scalar(value, place);

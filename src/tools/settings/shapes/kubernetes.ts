@@ -10,6 +10,7 @@ import {
   type UnreadSetting,
 } from '../section.ts';
 import {
+  listUnassigned,
   at,
   entriesOf,
   folderOf,
@@ -335,8 +336,20 @@ const readEnvironment = (
     value: expandComposeVariables(entry.value, environment),
   }));
 
-export function parseAssignment(item: Node): SettingEntry[] {
-  const [, key, value = null] = /^([^=]+)(?:=(.*))?$/s.exec(textOf(item) ?? '') ?? [];
+export function parseAssignment(item: Node): readonly SettingEntry[] {
+  const text =
+    textOf(item) ??
+    entriesOf(item)
+      .map(({ key }) => `${key}:`)
+      .join('');
+  const malformed = listUnassigned(
+    text,
+    /^[\w.-]+(?=:| +[^ =])/g,
+    item.place,
+    'an item of this list must be NAME=value',
+  );
+  if (malformed.length > 0) return malformed;
+  const [, key, value = null] = /^([^=]+)(?:=(.*))?$/s.exec(text) ?? [];
   return key === undefined ? [] : [{ key, place: item.place, value: scalar(value, item.place) }];
 }
 
