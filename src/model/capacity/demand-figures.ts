@@ -149,7 +149,7 @@ function countWriteUnits(table: TableSpec): string {
   const ofIndexes = `(${inserts} + ${deletes}) * either(${indexes}, 0)`;
   // Only the insert of an event is in a transaction.
   if (isOutbox(table.role)) return `(2 * ${inserts} + ${updates} + ${deletes}) * ${units} + ${ofIndexes}`;
-  return `((${inserts} + ${updates} + provision.rejectedPerSecond) * (1 + provision.inTransaction) + ${deletes}) * ${units} + ${ofIndexes}`;
+  return `((${inserts} + provision.rejectedPerSecond) * (1 + provision.keyInTransaction) + ${updates} * (1 + provision.inTransaction) + ${deletes}) * ${units} + ${ofIndexes}`;
 }
 
 /** The write units per second that the effect takes by itself, if it shares a transaction with the design. */

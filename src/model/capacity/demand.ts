@@ -6,7 +6,7 @@ import { compileOnce, evaluateWorksheet, type FixedValues, type Worksheet } from
 import { memoizeBy } from '../inputs/memoize.ts';
 import { readOptionalChoice } from '../inputs/profile.ts';
 import { keysAreSeparate, storeOf, writeJoinsCompletion } from '../stores/index.ts';
-import { addsNoCommit, type TableSpec } from '../tables/table.ts';
+import { addsNoCommit, commitsWithEffect, type TableSpec } from '../tables/table.ts';
 import { declareDemand, joinKeys, selectStored } from './demand-figures.ts';
 
 export const listStoredTables = memoizeBy((profile, design: Design): readonly TableSpec[] =>
@@ -15,10 +15,13 @@ export const listStoredTables = memoizeBy((profile, design: Design): readonly Ta
     : selectStored(design, keysAreSeparate(profile), listConsumerOutbox(profile, design)),
 );
 
-const rateInTransaction = memoizeBy((profile, design: Design): number => {
-  if (writeJoinsCompletion(profile)) return 0.5;
+/** The tables whose last write shares a transaction with the effect's own write. */
+const listJoinedTables = memoizeBy((profile, design: Design): readonly TableSpec[] => {
   const isStoredApart = (readOptionalChoice(profile, 'practices.marker') ?? 'same-transaction') !== 'same-transaction';
-  return Number(!isStoredApart && listStoredTables(profile, design).some((table) => addsNoCommit(profile, table)));
+  return listStoredTables(profile, design).filter((table) => {
+    if (table.role === 'claims' || table.role === 'call-results') return writeJoinsCompletion(profile);
+    return table.role === 'consumer-outbox' || (!isStoredApart && commitsWithEffect(profile, table));
+  });
 });
 
 /**
@@ -29,13 +32,19 @@ const rateInTransaction = memoizeBy((profile, design: Design): number => {
 export function sizeDemand(context: DesignContext, design: Design, place?: KeyPlace): Worksheet {
   const { profile } = context;
   const [tables, { medium }, read] = [listStoredTables(profile, design), storeOf(profile), readerOf(context)];
+  const joined = listJoinedTables(profile, design);
   const fixed: FixedValues = {
     'provision.inTransaction': {
       label: "writes join the effect's transaction",
       unit: '1',
-      value: rateInTransaction(profile, design),
-      source:
-        '1, unless keys are claimed first, stored before or after the effect, or kept in a separate store; 0.5 if only the completion of a call joins a later write',
+      value: Number(joined.length > 0),
+      source: "1 if the effect's write commits with an offset, a key, the completion of a call or an outbox row",
+    },
+    'provision.keyInTransaction': {
+      label: "new keys join the effect's transaction",
+      unit: '1',
+      value: Number(joined.some((table) => addsNoCommit(profile, table))),
+      source: '1, unless keys are claimed first, stored before or after the effect, or kept in a separate store',
     },
     'provision.rehashFactor': {
       label: 'peak memory relative to the data',

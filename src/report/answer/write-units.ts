@@ -60,7 +60,9 @@ export function explainWriteUnits(
   const read = (name: string): number | undefined => table && plan.figures.get(metricOf(table, name))?.value;
   const isJoined = includesOwnWrites(plan);
   const isBatched = rows.some((row) => findResources(row.plan, row.design)?.batch !== undefined);
-  const perItem = (isJoined ? 2 : 1) * (read('writeUnitsPerRow') ?? 1);
+  // Only the last write of an id is in the transaction. A claim comes before it.
+  const perItem = table === undefined ? 0 : (table.steps(plan.profile).length + 1) * (read('writeUnitsPerRow') ?? 1);
+  const id = perItem === 0 ? '' : `, ${perItem} for an id`;
   const own = 2 * (inputNumber(plan.profile, 'cost.effectWriteUnits') || 1);
   const offset = rows.some((row) => hasTable(row.design, 'offsets')) ? ', 2 for an offset' : '';
   // The outbox has an insert, a mark and an index, so its units are what the other writes leave of the total.
@@ -73,7 +75,7 @@ export function explainWriteUnits(
   const tables = rows.flatMap((row) => listOwnTables(row.design).map((each) => ({ table: each, plan: row.plan })));
   return omitUndefined([
     isJoined
-      ? `A transaction doubles the units. ${isBatched ? 'Units' : 'Per message, without batches'}: ${own} for your write, ${perItem} for an id${offset}${outbox}.`
+      ? `A transaction doubles the units. ${isBatched ? 'Units' : 'Per message, without batches'}: ${own} for your write${id}${offset}${outbox}.`
       : `The units are without your writes.`,
     bytes === undefined ? undefined : `An id takes ${printEstimate(bytes, 'B')}.`,
     describeExpired(plan, tables),

@@ -27,10 +27,11 @@ export function deriveDemand(inputs: Inputs, tables: readonly string[], medium: 
         of(table, 'updatesPerSecond') * units +
         of(table, 'deletesPerSecond') * (units + indexes)
       );
-    const byHandler = units * 2 ** read(inputs, 'provision.inTransaction');
+    const byPut = units * 2 ** read(inputs, 'provision.keyInTransaction');
     return (
-      of(table, 'insertsPerSecond') * (byHandler + indexes) +
-      (of(table, 'updatesPerSecond') + rejected) * byHandler +
+      of(table, 'insertsPerSecond') * (byPut + indexes) +
+      rejected * byPut +
+      of(table, 'updatesPerSecond') * units * 2 ** read(inputs, 'provision.inTransaction') +
       of(table, 'deletesPerSecond') * (units + indexes)
     );
   });

@@ -6,7 +6,7 @@ import { bills, demands, loads, unitOfCostInput } from './worksheets.ts';
 const values: readonly (readonly [RegExp, fc.Arbitrary<number>])[] = [
   [/^price\.baseVolumes$/, fc.constantFrom(0, 0, 4.6, 92)],
   [/^price\.|\.free$/, fc.constantFrom(Number.NaN, 0.02, 0.115, 0.625, 3.597)],
-  [/\.(?:dedicated|inTransaction|hasEffect|isMariadb)$/, fc.constantFrom(0, 1)],
+  [/\.(?:dedicated|inTransaction|keyInTransaction|hasEffect|isMariadb)$/, fc.constantFrom(0, 1)],
   [/\.shards$/, fc.constantFrom(1, 2, 16)],
   [/\.nodeIops$/, fc.constantFrom(500, 3600, 40_000, Infinity)],
   [/\.maximumIops$/, fc.constantFrom(Number.NaN, 12_000, 64_000)],
