@@ -17,7 +17,7 @@ import {
 import { type DesignId, hasTrait, type Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { findStore, keysAreSeparate, storeOf } from '../stores/index.ts';
-import { isReplaced } from '../stores/product.ts';
+import { hasFixedEviction, isReplaced } from '../stores/product.ts';
 import { evictionProviso } from '../tables/retention-inputs.ts';
 import { usesStableSourceId } from './dedup-key.ts';
 import type { DesignContext } from './design.ts';
@@ -187,6 +187,16 @@ export const keysExpire = (context: DesignContext): Condition =>
     },
   );
 
+/** See "Setting scaling limits" in https://docs.aws.amazon.com/AmazonElastiCache/latest/red-ug/Scaling.html. */
+const cacheStaysBelowLimit: Condition = {
+  id: 'keys-are-not-evicted',
+  text: 'The serverless cache stays below its storage limit, at which it evicts keys that have a TTL.',
+  brief: 'a serverless cache below its storage limit',
+  limit: 'Keep the serverless cache below its storage limit, at which it evicts keys, or use nodes',
+  isAction: true,
+  holds: undefined,
+};
+
 /**
  * The conditions on an in-memory dedup store such as Redis: it must neither evict keys nor lose them in a restart.
  * Another eviction policy leaves the first condition undecided here, because the window checks judge its effect.
@@ -194,13 +204,15 @@ export const keysExpire = (context: DesignContext): Condition =>
 export function listEvictionConditions({ profile }: DesignContext): readonly Condition[] {
   if (storeOf(profile).medium !== 'memory') return [];
   const conditions: readonly Condition[] = [
-    {
-      id: 'keys-are-not-evicted',
-      text: 'The server uses maxmemory-policy noeviction, so that full memory does not remove keys.',
-      brief: 'maxmemory-policy noeviction',
-      setting: 'maxmemory-policy noeviction',
-      holds: readOptionalChoice(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
-    },
+    hasFixedEviction(profile)
+      ? cacheStaysBelowLimit
+      : {
+          id: 'keys-are-not-evicted',
+          text: 'The server uses maxmemory-policy noeviction, so that full memory does not remove keys.',
+          brief: 'maxmemory-policy noeviction',
+          setting: 'maxmemory-policy noeviction',
+          holds: readOptionalChoice(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
+        },
     {
       id: 'keys-are-persisted',
       text: 'The server uses appendonly yes, or a replica if it is a hosted one without that setting, so that a restart does not lose its keys.',

@@ -100,7 +100,7 @@ export const retentionRules: readonly Rule[] = [
       'Eviction shortens the dedup window of {window.requested}. With {inbox.memory}, keys are retained for {memory.evictsAfter} on average, and reliably for only {window.byEviction}.',
     figures: ['window.byEviction', 'memory.evictsAfter', 'window.requested'],
     inputs: ['inbox.eviction', 'inbox.memory'],
-    advice: 'Add memory, shorten the window, or use noeviction so that a full store fails visibly.',
+    advice: 'Add memory, shorten the window, or use a server that rejects writes when it is full.',
   },
   {
     id: 'inbox.generation-period-unknown',

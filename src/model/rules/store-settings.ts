@@ -1,6 +1,6 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { readOptionalChoice, flag, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
-import { isReplaced } from '../stores/product.ts';
+import { hasFixedEviction, isReplaced } from '../stores/product.ts';
 import { ifKeysExpendable, ifOnlyCached, ifRelayResendsRemoved, ifRemoved, writesToMemory } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -156,8 +156,12 @@ export const storeSettingsRules: readonly SettingsRule[] = [
             ...(fits && { level: 'warning' }),
             message: `${subjectOf(profile, 'inbox.eviction')} is ${policy}: ${outcome}.`,
             inputs: ['inbox.eviction'],
-            fix: { 'inbox.eviction': 'noeviction' },
-            advice: 'Use a dedicated server with noeviction and enough memory for the dedup window.',
+            ...(hasFixedEviction(profile)
+              ? { advice: 'A serverless cache has a fixed policy. Keep it below its storage limit, or use nodes.' }
+              : {
+                  fix: { 'inbox.eviction': 'noeviction' },
+                  advice: 'Use a dedicated server with noeviction and enough memory for the dedup window.',
+                }),
           }
         : undefined;
     },

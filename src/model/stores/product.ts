@@ -19,3 +19,6 @@ export const isReplaced = (profile: Profile, id: string): boolean =>
   findKeyHolder(profile)?.requires?.some(({ replaces }) => replaces?.includes(id)) === true;
 
 export const canLoseKeysInFailover = (profile: Profile): boolean => !isReplaced(profile, 'replay-after-failover');
+
+/** Whether the keys are priced on a serverless cache, whose users cannot set the eviction policy. */
+export const hasFixedEviction = ({ pricing }: Profile): boolean => pricing?.service.billing === 'cache-serverless';
