@@ -2,7 +2,7 @@ import type { SweepDocument } from '../documents/sweep.ts';
 import { InputError } from '../errors/input-error.ts';
 import { profileSources } from '../files/profile-files.ts';
 import type { PublicFigureId } from '../generated/ids.ts';
-import { applies, type Profile, type QuantityPath } from '../model/inputs.ts';
+import { applies, type Profile, type QuantityPath, spellClearly } from '../model/inputs.ts';
 import {
   maxSweepCells,
   headlineSheetFor,
@@ -19,6 +19,7 @@ import { sweepDocument } from '../report/explore/sweep/index.ts';
 import { version } from '../version.ts';
 import { requireOneOf, requireQuantityInput } from './arguments.ts';
 import type { QuantityName } from '../profile/short-names.ts';
+import { resolveKey } from '../profile/short-names.ts';
 import { listPathsSet } from '../profile/short-values.ts';
 import type { HeadlineId } from '../model/index.ts';
 
@@ -49,7 +50,11 @@ export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocumen
   if (vary.length > 2 || first === undefined || first === second)
     reject('vary', 'must list one or two different inputs');
   // The loader validates the ranges and updates the defaults that depend on these inputs.
-  const flags = vary.map(({ input, range }, index) => ({ flag: `vary[${index}]`, path: input, text: range }));
+  const flags = vary.map(({ input, range }, index) => ({
+    flag: `vary[${index}]`,
+    path: input,
+    text: spellClearly(resolveKey(input), range),
+  }));
   const profile = loadProfile({ base, flags }, profileSources(process.cwd()));
   const axes = vary.map((range, index) => createAxis(profile, range, index));
   const points = axes.reduce((product, axis) => product * axis.values.length, 1);

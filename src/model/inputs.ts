@@ -1,5 +1,6 @@
 // Inputs and profiles, without loading the planner.
 export { constants } from './formula/constants.ts';
+export { findAmbiguity, isLikelyRate, spellClearly } from './inputs/ambiguity.ts';
 export { classifyEffect } from './inputs/effect.ts';
 export {
   type ChoicePath,

@@ -1,5 +1,5 @@
 import { quoteForShell } from '../errors/shell-word.ts';
-import { hasOneWindow, inputAt, isExplicit, type Profile } from '../model/inputs.ts';
+import { hasOneWindow, inputAt, isExplicit, type Profile, spellClearly } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 import { findShortNameOf, readSourceKind, type ShortName } from './short-names.ts';
 
@@ -43,7 +43,7 @@ export function printArgument(input: string, value: unknown): string {
   const declaration = inputAt(input);
   if (typeof value !== 'number' || declaration?.kind !== 'quantity') return String(value);
   const rounded = Number.isInteger(value) ? value : Number(value.toPrecision(3));
-  return printExact(rounded, declaration.unit).replaceAll(/ (?:msg|partitions?)\b|[ ,]/g, '');
+  return spellClearly(input, printExact(rounded, declaration.unit).replaceAll(/ (?:msg|partitions?)\b|[ ,]/g, ''));
 }
 
 export const writeValue = (input: string, value: unknown): string => writeArguments(input, printArgument(input, value));

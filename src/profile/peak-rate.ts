@@ -35,9 +35,3 @@ export function readRate(text: string): number | undefined {
   const rate = parseQuantity(text, 'msg/s');
   return rate.ok && rate.value > 0 ? rate.value : undefined;
 }
-
-/** Whether a peak has no unit and is too large to be a usual factor. */
-export function isLikelyRate(text: string): boolean {
-  const factor = parseQuantity(text, '1');
-  return factor.ok && factor.value >= 100 && parseQuantity(`${text}/s`, 'msg/s').ok;
-}

@@ -3,7 +3,7 @@
 // one file.
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
-import { findChoice, inputAt, type Profile, type ResolvedInput } from '../model/inputs.ts';
+import { findChoice, inputAt, type Profile, type ResolvedInput, spellClearly } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
 import { migrateValue } from './migration.ts';
 import { convertPeak } from './peak-rate.ts';
@@ -100,7 +100,8 @@ export function settleShortNames(layers: readonly Layer[]): { layers: readonly L
         // Prefer the throughput of the same layer. A file with both a mean and a peak rate describes a peak factor,
         // which stays the same when a flag changes the mean.
         const factor = convertPeak(statement, layer.get('workload.throughput') ?? find('workload.throughput'));
-        if (typeof factor === 'number') result.set(path, { ...statement, value: factor, written: String(factor) });
+        if (typeof factor === 'number')
+          result.set(path, { ...statement, value: factor, written: spellClearly(path, String(factor)) });
         else if (factor !== undefined) faults.push(factor);
       } else if (short?.name === 'window' && path === keptForever.path) {
         if (isOverridden(short.path)) result.delete(path);

@@ -1,4 +1,4 @@
-import { inputAt, type InputDeclaration, inputs, findChoice } from '../model/inputs.ts';
+import { inputAt, type InputDeclaration, inputs, findChoice, spellClearly } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
 import { expectedEffects, firstEffectPath, objectToEffects, secondEffectPath, splitEffects } from './effect-list.ts';
@@ -201,7 +201,9 @@ class StatementReader {
     const factor = readMultiple(current, printTree(tree));
     const result = isPeakRate || factor ? acceptValue(1, printTree(tree)) : readValue(current, declaration, tree);
     if (result.ok) {
-      const { value, range, written } = result;
+      const { value, range } = result;
+      // The full path says that the number is a factor, which `peak` does not.
+      const written = path === 'workload.peakFactor' ? spellClearly(path, result.written) : result.written;
       const origin = this.#provenance.origin(tree.position);
       const where = this.#provenance.where(tree.position, path);
       this.#deprecations.push(

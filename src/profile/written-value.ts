@@ -1,5 +1,6 @@
 import { type Document, isMap, isPair, isScalar, isSeq, type Pair, parseDocument, type YAMLMap } from 'yaml';
 import { InputError } from '../errors/input-error.ts';
+import { spellClearly } from '../model/inputs.ts';
 import { findFormerPath } from './migration.ts';
 import { findShortNameOf, resolveKey, type SourceKind } from './short-names.ts';
 import { firstSegment, sections } from './keys.ts';
@@ -28,8 +29,9 @@ export function writeValue(file: string, text: string, update: WrittenValue, sou
     const message = `line ${text.slice(0, invalid).split('\n').length} is not valid UTF-8`;
     throw new InputError([{ place: `--write ${file}`, message, expected: 'a profile saved as UTF-8' }]);
   }
+  const value = spellClearly(update.path, update.value);
   return findKeysToWrite(parseDocument(text), update, sourceKind).reduce(
-    (current, keys) => writeAt(file, current, keys, update),
+    (current, keys) => writeAt(file, current, keys, { ...update, value }),
     text,
   );
 }

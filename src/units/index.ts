@@ -8,6 +8,7 @@ export {
   printExtreme,
 } from './estimate.ts';
 export { findClosestMatch, findWord } from './expectation.ts';
+export { isBareNumber } from './numeral.ts';
 export { parseQuantity } from './parse.ts';
 export { printExact, printTogether } from './print-exact.ts';
 export { type PrintedQuantity, printInParts, printQuantity, printSignificant, unitOfColumn } from './print.ts';

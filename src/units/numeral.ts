@@ -25,6 +25,8 @@ export interface AmbiguousNumeral {
  */
 export const NUMBER_PATTERN = /(?:\d|\.(?=\d))(?:\d|[.,_'’](?=\d)| (?=\d{3}(?!\d)))*(?:[eE][+-]?\d+)?/y;
 
+export const isBareNumber = (text: string): boolean => /^[\d.,]+(?:e[-+]?\d+)?$/i.test(text);
+
 /** Digits with an optional decimal point, as in `1,234.5`. Captures the integer part and the fraction. */
 const DOT_FRACTION =
   /^(\d+(?:_\d+)*|\d{1,3}(?: \d{3})+|[1-9]\d{0,2}(?:,\d{3})+|[1-9]\d{0,2}(?:['’]\d{3})+|)(?:\.(\d+(?:_\d+)*))?$/;

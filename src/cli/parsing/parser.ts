@@ -3,7 +3,7 @@ import { InputError } from '../../errors/input-error.ts';
 import { findChoice } from '../../model/inputs.ts';
 import { splitEffectText } from '../../profile/effect-list.ts';
 import { version } from '../../version.ts';
-import { describeBareNumbers } from './bare-numbers.ts';
+import { checkBareNumbers } from './bare-numbers.ts';
 import type { Command, Flags, GivenFlag } from '../command.ts';
 import { commands, type CommandName, type CommandEntry } from '../commands/index.ts';
 import { describeMissingValue } from './faults.ts';
@@ -72,12 +72,13 @@ export async function runCommand(
       (inner) => declareArguments(inner, command),
       async (args) => {
         const ignored = checkArguments(command, args, io);
-        // Notes say how numbers without a unit were interpreted (0.05 as 5%). They are omitted when JSON goes to
+        const notes = checkBareNumbers(args, command.flags);
+        // Notes say how numbers without a unit were interpreted (0.4 as 40%). They are omitted when JSON goes to
         // standard output, because a program reads it and the JSON has both the text and the parsed value of each
         // input.
         const isRedirected = name === 'plan' ? args['output'] !== undefined : typeof args['output'] === 'string';
         const isForProgram = args['format'] === 'json' && !isRedirected;
-        if (!isForProgram) for (const note of describeBareNumbers(args, command.flags)) io.stderr.write(`${note}\n`);
+        if (!isForProgram) for (const note of notes) io.stderr.write(`${note}\n`);
         restoreVerbatim(args, command, originals);
         code = await command.run({ ...args, givenFlags }, io);
         for (const note of ignored) io.stderr.write(`${note}\n`);

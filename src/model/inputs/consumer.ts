@@ -79,6 +79,7 @@ export const consumer = {
     label: 'fraction of slow messages',
     note: 'Fraction of messages that take consumer.slowTime instead of consumer.workTime.',
     example: '0.1%',
+    isRare: true,
   },
   'consumer.slowTime': {
     kind: 'quantity',
@@ -93,6 +94,7 @@ export const consumer = {
     label: 'handler error rate',
     note: 'Fraction of messages whose handler fails. Each is assumed to fail on every retry; for errors that clear at once, set consumer.retryLimit to 1.',
     example: '0.01%',
+    isRare: true,
   },
   'consumer.retryLimit': {
     kind: 'quantity',

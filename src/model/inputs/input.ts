@@ -27,6 +27,8 @@ export interface QuantityInput extends BaseInput {
   readonly positive?: true;
   /** Accepts only integers. */
   readonly whole?: true;
+  /** A percentage that is usually below 1%, so that `0.05` may mean 5% or 0.05%. */
+  readonly isRare?: true;
   /** Accepts `none`, stored as 0, for an event that never happens. */
   readonly none?: true;
   /** A plain number that counts operations per second, so it may also be written as a rate. */

@@ -19,6 +19,7 @@ export const memory = {
     label: 'Bloom filter error rate',
     note: 'Target false positive rate, used to size a Bloom filter. A scalable Redis filter (without NONSCALING) is built for half the requested rate.',
     example: '0.1%',
+    isRare: true,
     positive: true,
   },
   'inbox.bloom.bytes': {

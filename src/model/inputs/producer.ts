@@ -13,6 +13,7 @@ export const producer = {
     label: 'retry rate',
     note: 'Fraction of sends that time out and are retried by the producer client.',
     example: '0.05%',
+    isRare: true,
   },
   'producer.attempts': {
     kind: 'quantity',
@@ -58,6 +59,7 @@ export const producer = {
     label: 'upstream retry rate',
     note: 'Fraction of messages that the application or its callers resend with the same business key.',
     example: '0.01%',
+    isRare: true,
   },
   'producer.upstreamAttempts': {
     kind: 'quantity',

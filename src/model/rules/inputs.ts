@@ -4,6 +4,7 @@ import { isSourceUnknown } from '../designs/condition.ts';
 import { namesProvider } from '../designs/provider-key.ts';
 import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/sheet.ts';
+import { findAmbiguity } from '../inputs/ambiguity.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { choice, flag, isDefault, isStated, quantity, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -248,6 +249,30 @@ export const inputRules: readonly Rule[] = [
             advice: `Set ${profile.inputs.has('source.retention') ? 'source.retention' : 'source.lease'}, or add the files that configure the queue or topic and its consumer.`,
           }
         : undefined;
+    },
+  },
+  {
+    id: 'inputs.ambiguous',
+    level: 'warning',
+    when: 'A number in a profile or link has two likely meanings, such as a retry rate of 0.05 or a peak of 6000.',
+    why: 'The plan uses one meaning, and the other differs from it by orders of magnitude.',
+    check: ({ profile }) => {
+      const found = [...profile.inputs.values()].flatMap(({ path, written, origin }) => {
+        // The library documents the unit of a bare number, and `observe` wrote what it counted.
+        const isTyped = origin.kind === 'flag' || (origin.kind === 'file' && origin.counted === undefined);
+        const ambiguity = isTyped ? findAmbiguity(path, written) : undefined;
+        return ambiguity === undefined ? [] : { path, written, ...ambiguity };
+      });
+      if (found.length === 0) return undefined;
+      return {
+        message: found
+          .map(
+            ({ path, written, asRead }) => `The value ${written} of ${path} is ambiguous, and was read as ${asRead}.`,
+          )
+          .join(' '),
+        inputs: found.map(({ path }) => path).filter(isInputPath),
+        advice: `Write ${found.map(({ asRead, other }) => `${other} or ${asRead}`).join(', and ')}.`,
+      };
     },
   },
   {

@@ -1,6 +1,6 @@
 import { Document, isScalar, isSeq } from 'yaml';
 import { intervalInput, type Plan } from '../../model/index.ts';
-import { isExplicit, listMeanings, type Profile, type ResolvedInput } from '../../model/inputs.ts';
+import { isExplicit, listMeanings, type Profile, type ResolvedInput, spellClearly } from '../../model/inputs.ts';
 import { avoidSavedName } from '../../profile/saved-provider-key.ts';
 import { inputUnit } from '../template.ts';
 import { printExact } from '../../units/index.ts';
@@ -104,7 +104,8 @@ export function createDocument(profile: Profile, lines: readonly ProfileLine[]):
 
 /** The text of a list has lost the quotes of its items, so a list is written from its value. */
 function toYamlValue(input: ResolvedInput): unknown {
-  const { path, value, written } = input;
+  const { path, value } = input;
+  const written = spellClearly(path, input.written);
   if (path === 'design') return avoidSavedName(written);
   if (typeof value === 'number') return written === String(value) ? value : written;
   // Write the product name that the user gave, such as `msk`, only if it resolves to `value`. If configuration files

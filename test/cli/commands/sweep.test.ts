@@ -94,8 +94,8 @@ test('the table of a list is not rounded', async () => {
 });
 
 test('a list of bare fractions says how it was read', async () => {
-  const { stderr } = await sweep('--vary', 'retry-rate=0.01,0.05');
-  expect(stderr).toContain('read as 1%,5%. If you meant 0.01%,0.05%');
+  const { stderr } = await sweep('--vary', 'retry-rate=0.001,0.005');
+  expect(stderr).toContain('read as 0.1%,0.5%. If you meant 0.001%,0.005%');
 });
 
 describe('invalid arguments exit with 2 and name the flag', () => {

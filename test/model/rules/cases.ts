@@ -764,6 +764,12 @@ const reliance: readonly RuleCase[] = [
     says: '139,520,000 rows',
   },
   {
+    rule: 'inputs.ambiguous',
+    speaks: { 'producer.retryRate': '0.05' },
+    silent: { 'producer.retryRate': '5%' },
+    says: 'read as 5%',
+  },
+  {
     rule: 'inputs.unknown',
     speaks: { 'practices.unknown': '[source.deliveries]' },
     silent: { 'practices.unknown': '[source.partitions]', 'source.partitions': '12' },

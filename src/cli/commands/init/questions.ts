@@ -1,9 +1,19 @@
 import { modelledStores, publishesOnly } from '../../../model/index.ts';
-import { applies, choice, type InputPath, inputs, type Profile, quantity, type Role } from '../../../model/inputs.ts';
+import {
+  applies,
+  choice,
+  type InputPath,
+  inputs,
+  type Profile,
+  quantity,
+  type Role,
+  isLikelyRate,
+  spellClearly,
+} from '../../../model/inputs.ts';
 import { findSystem, labelSystem, listNames } from '../../../systems/index.ts';
 import { findLibrary, libraries } from '../../../systems/libraries.ts';
 import { parseQuantity } from '../../../units/index.ts';
-import { convertPeak, isLikelyRate } from '../../../profile/peak-rate.ts';
+import { convertPeak } from '../../../profile/peak-rate.ts';
 import { InputError } from '../../../profile/index.ts';
 import { resolveAssignment, dedupTableWindowPath } from '../../../profile/short-values.ts';
 
@@ -254,7 +264,7 @@ export const questions: readonly Question[] = [
       const path = 'workload.peakFactor';
       const factor = convertPeak({ path, written: text, place: 'peak', origin: { kind: 'program' } }, mean) ?? text;
       if (typeof factor === 'object') throw new InputError([factor]);
-      return { [path]: String(factor) };
+      return { [path]: spellClearly(path, String(factor)) };
     },
     when: (profile) => profile !== undefined && quantity(profile, 'workload.throughput') !== undefined,
   },

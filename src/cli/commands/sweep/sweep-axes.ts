@@ -11,8 +11,8 @@ import {
 import { type Fault, type FlagValue, InputError, readAssignment } from '../../../profile/index.ts';
 import { scalar } from '../../../profile/tree.ts';
 import { readValue } from '../../../profile/value.ts';
-import { isRangeText, printExact } from '../../../units/index.ts';
-import { isBareNumber, splitValues } from '../../parsing/value-list.ts';
+import { isBareNumber, isRangeText, printExact } from '../../../units/index.ts';
+import { splitValues } from '../../parsing/value-list.ts';
 import { readWholeNumber } from '../../parsing/whole-numbers.ts';
 import { rejectFormerPath } from '../../../profile/migration.ts';
 import { mayBeSameInput, resolveKey } from '../../../profile/short-names.ts';
