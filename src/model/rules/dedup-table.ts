@@ -101,7 +101,7 @@ export const dedupTableRules: readonly Rule[] = [
               message: 'Upstream resends {duplicates.upstreamResend}, and the profile does not say how late.',
               figures: ['duplicates.upstreamResend'],
               inputs: ['producer.upstreamHorizon'],
-              advice: 'Set producer.upstreamHorizon, or measure it with observe.',
+              advice: 'Set producer.upstreamHorizon from the retry limits of your producers and their callers.',
             }
           : undefined,
     ),
