@@ -9,17 +9,7 @@ const nilDigits = nilUuid.replaceAll('-', '');
 const nilUuids = [nilUuid, nilDigits];
 
 /** What JavaScript, Java, PHP, Python, Lua, Go and C print when a missing value is formatted as text. */
-const missingWords: readonly string[] = [
-  'undefined',
-  'null',
-  'NULL',
-  'None',
-  'nil',
-  '<nil>',
-  '(null)',
-  'NaN',
-  'nan',
-];
+const missingWords: readonly string[] = ['undefined', 'null', 'NULL', 'None', 'nil', '<nil>', '(null)', 'NaN', 'nan'];
 
 const unsetTexts = ['', ...missingWords, ...nilUuids];
 

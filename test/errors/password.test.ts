@@ -35,14 +35,14 @@ test.each([
 });
 
 test.each([
-  { file: 'app:hunter2@db/shop' },
-  { preset: 'postgres://app:hunter2@db/shop' },
-  { values: { throughput: 'postgres://app:hunter2@db/shop' } },
-  { values: { source: 'amqp://app:hunter2@broker' } },
-])('an error of the library has no password: %j', (request) => {
+  ['file', () => loadProfile({ file: 'app:hunter2@db/shop' })],
+  ['preset', () => loadProfile({ preset: 'postgres://app:hunter2@db/shop' })],
+  ['throughput', () => loadProfile({ values: { throughput: 'postgres://app:hunter2@db/shop' } })],
+  ['source', () => loadProfile({ values: { source: 'amqp://app:hunter2@broker' } })],
+])('an error of the library about its %s has no password', (_name, load) => {
   let error: unknown;
   try {
-    loadProfile(request);
+    load();
   } catch (thrown) {
     error = thrown;
   }
