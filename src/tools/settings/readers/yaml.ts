@@ -156,7 +156,7 @@ class TreeBuilder {
    * @param keyLine the line of the parent's key, on which such a text is an ordinary value
    */
   #readUnsplit(parsed: unknown, keyLine: number): SettingMapping | undefined {
-    if (!isScalar(parsed) || parsed.type !== 'PLAIN' || !/^[a-z][\w.-]* ?[:=]/i.test(parsed.source ?? ''))
+    if (!isScalar(parsed) || parsed.type !== 'PLAIN' || !/^[a-z][\w.-]* ?[:=](?!\u00A0)/i.test(parsed.source ?? ''))
       return undefined;
     const place = this.#placeAt(parsed.range?.[0] ?? 0);
     const entries = listUnassigned(
