@@ -45,7 +45,15 @@ const bills: readonly Bill[] = [
   ['aws-aurora-io-optimized', 'free I/O', flatInbox, 'monthly', flatGiB * 0.225],
   ['aws-dynamodb', 'plain puts', { ...noLag, ...separate }, 'monthly', 3329.22],
   ['aws-dynamodb', 'transactions', noLag, 'monthly', 6614.22],
-  ['aws-dynamodb', 'claim and result', { ...noLag, 'inbox.claim.expiry': '1 min' }, 'monthly', 6614.22],
+  ['aws-dynamodb', 'claim and result', { ...noLag, ...separate, 'inbox.claim.expiry': '1 min' }, 'writes', 2 * onePut],
+  // The printed code completes this claim with TransactWriteItems: 1 + 2 units.
+  [
+    'aws-dynamodb',
+    'a claim completed with the effect',
+    { ...noLag, 'inbox.claim.expiry': '1 min' },
+    'monthly',
+    9899.22,
+  ],
   ['aws-dynamodb', 'TTL lag', inbox, 'storage', (2000 * 9 * 86_400 * 157 * 0.25) / GiB],
   ['aws-dynamodb', 'failed conditions', { ...inbox, 'producer.retryRate': '10%' }, 'writes', 2.2 * onePut],
   ['aws-dynamodb', 'a started KiB', { ...inbox, 'inbox.rowSize': '1025 B' }, 'writes', 4 * onePut],
