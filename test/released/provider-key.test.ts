@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { locateRelease } from './releases.ts';
+import { addMissingWords } from './missing-words.ts';
 
 const read = (name: string) => readFileSync(locateRelease(`58a444e/${name}`), 'utf8');
 
@@ -20,9 +21,12 @@ describe("a provider's key that 0.4.0 saved as at-least-once", () => {
 
   test.each(['saved', 'bare', 'renamed'])('prints the same SQL: %s', async (name) => {
     expect(listStatements((await run(`ddl ${name}.yaml`)).stdout)).toEqual(
-      // Only the unsafe default of the cleanup's argument is gone.
+      // Only unsafe behaviour is gone: the default of the cleanup's argument, and keys such as "undefined".
       listStatements(
-        read('provider-key/charges.sql').replace('moment timestamptz DEFAULT now()', 'moment timestamptz'),
+        addMissingWords(read('provider-key/charges.sql')).replace(
+          'moment timestamptz DEFAULT now()',
+          'moment timestamptz',
+        ),
       ),
     );
   });

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { listProblems, planQuickly } from '../soundness/matrix.ts';
+import { addMissingWords } from '../../released/missing-words.ts';
 
 const run = (line: string, cwd?: string) => runInMemory(line.split(' '), cwd === undefined ? {} : { cwd });
 const load = '--database postgres --throughput 800/s';
@@ -132,6 +133,8 @@ describe('the offsets that 0.6.0 recommended to a function', () => {
     const advice = /To keep what you have, use: (.+)/.exec(stderr)?.[1];
     expect([code, advice]).toEqual([2, '--design stored-offsets --resend-window 1d']);
     expect(readFileSync(`${cwd}/dedup.sql`, 'utf8')).toBe(released);
-    expect(listStatements((await run(`${service} --design stored-offsets`)).stdout)).toEqual(listStatements(released));
+    expect(listStatements((await run(`${service} --design stored-offsets`)).stdout)).toEqual(
+      listStatements(addMissingWords(released)),
+    );
   });
 });
