@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { planToBuild } from '../../src/model/index.ts';
 import { runInMemory } from '../cli/program.ts';
 import { planPreset } from './plans.ts';
+import { omitMissingWords } from './missing-words.ts';
 
 const run = (flags: string) => runInMemory(['ddl', ...flags.split(' ')]);
 
@@ -93,9 +94,7 @@ test.each(presets)('ddl prints the selected design of %s for its own store and f
     expect(code).toBe(0);
     expect(stdout.replaceAll(/\n(?:-- |\/\/ )?/g, ' ')).toContain(`Design: ${name}.`);
     expect(stdout).not.toContain('design.unsuitable');
-    // These words belong only in the list of invalid keys, and in the sentence about it.
-    const others = stdout.replaceAll(/undefined(?:', '|\|)null.*NaN|"undefined"\s+or\s+"null"/g, '');
-    expect(others).not.toMatch(/(?<!=== )undefined|NaN|\{[a-z]+\.[a-zA-Z.]+\}/);
+    expect(omitMissingWords(stdout)).not.toMatch(/(?<!=== )undefined|NaN|\{[a-z]+\.[a-zA-Z.]+\}/);
   }
 });
 

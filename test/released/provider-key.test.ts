@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { locateRelease } from './releases.ts';
-import { addMissingWords } from './missing-words.ts';
+import { addMissingWords } from '../ddl/missing-words.ts';
 
 const read = (name: string) => readFileSync(locateRelease(`58a444e/${name}`), 'utf8');
 

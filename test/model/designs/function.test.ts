@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { listProblems, planQuickly } from '../soundness/matrix.ts';
-import { addMissingWords } from '../../released/missing-words.ts';
+import { addMissingWords } from '../../ddl/missing-words.ts';
 
 const run = (line: string, cwd?: string) => runInMemory(line.split(' '), cwd === undefined ? {} : { cwd });
 const load = '--database postgres --throughput 800/s';

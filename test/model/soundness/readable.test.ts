@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { inputAt, inputPaths } from '../../../src/model/inputs.ts';
 import { fillRounded } from '../../../src/report/template.ts';
 import { folderWith } from '../../cli/folder.ts';
+import { omitMissingWords } from '../../ddl/missing-words.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
 import { findAbsurdValues, kindsInFormulas } from './absurd-values.ts';
@@ -34,7 +35,7 @@ async function listFaults(given: Given, dice: Dice): Promise<readonly string[]> 
     const text = await readOutput(line, folder);
     // There is no code for some stores.
     if (text === undefined && !line.startsWith('ddl')) faults.push(`${line}: rejected`);
-    const found = findAbsurdValues(text ?? '', line.startsWith('explain') ? kindsInFormulas : []);
+    const found = findAbsurdValues(omitMissingWords(text ?? ''), line.startsWith('explain') ? kindsInFormulas : []);
     faults.push(...found.map((fault) => `${line}: ${fault}`));
   }
   return faults;
