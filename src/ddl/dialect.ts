@@ -179,7 +179,8 @@ export interface Dialect {
   readonly describeKeyForm: (column: LayoutColumn, keys: KeyTable) => string | undefined;
   /** Upgrade statements that normalize the stored keys as `keyParameter` does. */
   readonly respellKeys?: (table: string, keys: KeyTable) => readonly string[];
-  readonly uuidLiteral: (uuid: string) => string;
+  /** The condition that a UUID column has neither the nil UUID nor one of the `words`, which are SQL literals. */
+  readonly checkUuid: (column: string, nilUuid: string, words: readonly string[]) => string;
   readonly bytesLiteral: (hex: string) => string;
   /** The condition that text has no match for a case-sensitive regular expression. */
   readonly lacksPattern: (text: string, pattern: string) => string;

@@ -69,13 +69,15 @@ function printElementCheck(sql: Dialect, column: string): string {
   return sql.lacksPattern(elements, `,(""|("|)(${words.join('|')})("|)),`);
 }
 
+const quoteText = (text: string): string => `'${text}'`;
+
 function listConditions(sql: Dialect, table: SqlTable, column: LayoutColumn): readonly string[] {
   const { name, type, use } = column;
   const values = listUnsetIn(table.layout, column);
   if (values.length === 0) return [];
-  if (type === 'uuid') return [`${name} <> ${sql.uuidLiteral(nilUuid)}`];
+  if (type === 'uuid') return [sql.checkUuid(name, nilUuid, missingWords.map(quoteText))];
   if (values.length === 1) return [`${name} <> ${isVariable(column) ? "''" : '0'}`];
-  const literals = [...values.map((value) => `'${value}'`), ...(type === 'bytes' ? [sql.bytesLiteral(nilDigits)] : [])];
+  const literals = [...values.map(quoteText), ...(type === 'bytes' ? [sql.bytesLiteral(nilDigits)] : [])];
   const hasElements = use === 'key' && type === 'text' && isJsonArray(table);
   return [`${name} NOT IN (${literals.join(', ')})`, ...(hasElements ? [printElementCheck(sql, name)] : [])];
 }

@@ -125,7 +125,8 @@ export function createDialect(schema: string | undefined): Dialect {
     selectPrimaryKey: (table) => `(SELECT group_concat(column_name, ' ', replace(data_type, 'tinyint', 'boolean')
     ORDER BY column_name SEPARATOR ', ')
   FROM information_schema.columns WHERE table_schema = ${schemaName} AND table_name = '${table}' AND column_key = 'PRI')`,
-    uuidLiteral: (uuid) => `x'${uuid.replaceAll('-', '')}'`,
+    // binary(16) pads a shorter value with zero bytes. Without them, the nil UUID is empty.
+    checkUuid: (column, _nilUuid, words) => `trim(TRAILING x'00' FROM ${column}) NOT IN ('', ${words.join(', ')})`,
     schemaName,
 
     types: {

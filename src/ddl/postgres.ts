@@ -109,7 +109,7 @@ export function createDialect(schema: string | undefined): Dialect {
       use === 'partition' || type === 'timestamp'
         ? `Pass ${use === 'partition' ? 'the event time' : name} with its UTC offset, as in 2026-01-31T02:00:00Z. Without one, the time zone of the session changes the key.`
         : undefined,
-    uuidLiteral: (uuid) => `'${uuid}'`,
+    checkUuid: (column, nilUuid) => `${column} <> '${nilUuid}'`,
     bytesLiteral: (hex) => `decode('${hex}', 'hex')`,
     lacksPattern: (text, pattern) => `${text}\n      !~ '${pattern}'`,
     // Uses pg_constraint, because information_schema would also render the constraints of other tables, and fail if one

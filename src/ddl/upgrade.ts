@@ -57,7 +57,7 @@ export function addPastTime(sql: Dialect, table: string, column: string): readon
   });
 }
 
-/** Only the current constraint on a text key has this word. A catalog shows it in hexadecimal for a key of bytes. */
+/** Of the constraints that list values, only the current one has this word. A catalog can show it in hexadecimal. */
 const currentCheckPattern = 'undefined|756e646566696e6564';
 
 /**

@@ -28,7 +28,7 @@ describe.each(servers)('on $name', (server) => {
 
   test.each([
     ['bigint', ['abc', '7a', '9'.repeat(30)]],
-    ['uuid', ['', 'x'.repeat(17)]],
+    ['uuid', ['', 'x'.repeat(17), 'undefined', 'None', '<nil>']],
   ])('a malformed %s is an invalid key', async (type, malformed) => {
     const session = await (await install(server, logPlan({ inbox: { key: { type } } }))).session();
     for (const message_key of malformed) {

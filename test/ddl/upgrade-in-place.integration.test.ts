@@ -288,6 +288,17 @@ describe.each(servers)('ddl --upgrade from 35b5c4e on $name', (server) => {
     expect(counts).toEqual(server === postgres ? [3] : [1, 2]);
   });
 
+  it('gives a UUID key a constraint that rejects a padded word', async () => {
+    const { session, upgrade } = await installScript(server, '35b5c4e', 'claim');
+    const claim_token = server === postgres ? '1'.repeat(32) : Buffer.alloc(16, 1);
+    const claim = (message_key: unknown) => session.execute('claim', { message_key, claim_token });
+    if (server !== postgres) await claim('undefined');
+    await upgrade();
+    await expect(claim('undefined')).rejects.toThrow(/claim_key_is_set|invalid input syntax for type uuid/);
+    const endsInZeros = 'ab'.padEnd(32, '0');
+    expect((await claim(server === postgres ? endsInZeros : Buffer.from(endsInZeros, 'hex'))).changed).toBe(1);
+  });
+
   // On MySQL, a replacement would copy the table, or warn that it is too large.
   it.each(['text', 'bytes', 'uuid', 'bigint'])('leaves the current constraint on a %s key alone', async (type) => {
     const plan = planPreset('payments-ledger-queue', { design: 'inbox-table', inbox: { key: { type } } });

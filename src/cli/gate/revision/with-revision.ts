@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path';
 import type { Io } from '../../io.ts';
 import type { Revision } from './revision.ts';
 
-/** An existing path takes precedence. No ref starts with a dot, and a URL could put a password in an error message. */
+/** An existing path takes precedence. No ref starts with a dot or is a URL. */
 export const mayBeRevision = (operand: string, { cwd }: Io): boolean =>
   !/^(?:-?$|\.|preset:)|:\/\//.test(operand) && !isAbsolute(operand) && !existsSync(resolve(cwd, operand));
 
