@@ -11,7 +11,7 @@ import {
   type MathNode,
 } from 'mathjs/number';
 import { constants } from '../../src/model/formula/constants.ts';
-import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
+import { conditions, unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
 
 /** Returns the JavaScript code for the input or metric with this name. */
 type Reference = (name: string) => string;
@@ -91,8 +91,9 @@ export function translateAbsence(node: MathNode, isAbsent: Reference): string | 
     return joinAll([translate(node.falseExpr), joinAny([...operands, node.trueExpr].map(translate))]);
   }
   if (isOperatorNode(node)) return comparisons.has(node.op) ? undefined : joinAny(node.args.map(translate));
-  // Functions ignore absent arguments, so their result is absent only if all arguments are.
-  return isFunctionNode(node) ? joinAll(node.args.map(translate)) : undefined;
+  if (!isFunctionNode(node)) return undefined;
+  // Other functions ignore absent arguments, so their result is absent only if all arguments are.
+  return ((pathOf(node.fn) ?? '') in conditions ? joinAny : joinAll)(node.args.map(translate));
 }
 
 /**
@@ -111,11 +112,11 @@ const encodeNode = (code: string, operands: readonly MathNode[]): string => code
 
 const unwrap = (node: MathNode): MathNode => (isParenthesisNode(node) ? unwrap(node.content) : node);
 
-function joinAny(conditions: readonly (string | undefined)[]): string | undefined {
-  const possible = conditions.filter((condition) => condition !== undefined);
+function joinAny(tests: readonly (string | undefined)[]): string | undefined {
+  const possible = tests.filter((test) => test !== undefined);
   return possible.length === 0 ? undefined : `(${possible.join(' || ')})`;
 }
 
-function joinAll(conditions: readonly (string | undefined)[]): string | undefined {
-  return conditions.includes(undefined) ? undefined : `(${conditions.join(' && ')})`;
+function joinAll(tests: readonly (string | undefined)[]): string | undefined {
+  return tests.includes(undefined) ? undefined : `(${tests.join(' && ')})`;
 }

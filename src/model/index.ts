@@ -145,7 +145,7 @@ export { provenCommits } from './capacity/load-checks.ts';
 export { once } from './evaluation/once.ts';
 export { type Assumption, isDecisive, weighAssumptions, weighProblem } from './plan/assumptions.ts';
 export { findCostFigure } from './plan/cost-estimate.ts';
-export { findKnownFigure, listKnownFigures, listPublicIds } from './plan/known-figures.ts';
+export { findKnownFigure, listKnownFigures, listMetricIds, listPublicIds } from './plan/known-figures.ts';
 export { plan, planBriefly, planCorrected, type PlanOptions, planToBuild, unprinted } from './plan/plan.ts';
 export { withDeclaredDefaults, withUsedDefaults } from './plan/used-inputs.ts';
 export { assessDesignIn, assessProtection, guaranteeWords, summarizeProtection } from './plan/protection.ts';

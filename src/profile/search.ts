@@ -112,7 +112,9 @@ function loadIndex(): readonly IndexEntry[] {
         ...shortNames.flatMap(({ name, path, onLog }) => (id === path || id === onLog ? name : [])),
       ]),
     ),
-    ...[...listKnownFigures()].map(([id, { label, note }]) => indexEntry({ id, kind: 'figure', label, note })),
+    ...[...listKnownFigures()].flatMap(([id, { label, note, isStep }]) =>
+      isStep ? [] : indexEntry({ id, kind: 'figure', label, note }),
+    ),
   ];
   return index;
 }

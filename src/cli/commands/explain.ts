@@ -7,7 +7,7 @@ import {
   headlineIds,
   isHeadlineId,
   findKnownFigure,
-  listKnownFigures,
+  listMetricIds,
   plan,
   ruleCatalogue,
   type RuleDescription,
@@ -138,7 +138,7 @@ function search(query: string): SearchResult {
   if (matches.length > 0) return { query, matches };
   const suggestion = suggestId(query, [
     ...headlineIds,
-    ...listKnownFigures().keys(),
+    ...listMetricIds(),
     ...shortNames.map(({ name }) => name),
     ...inputPaths,
     ...ruleCatalogue.map(({ id }) => id),

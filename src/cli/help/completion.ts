@@ -1,5 +1,5 @@
 import { inputAt, inputPaths, roles } from '../../model/inputs.ts';
-import { headlineIds, listKnownFigures, listPublicIds, ruleCatalogue } from '../../model/index.ts';
+import { headlineIds, listMetricIds, listPublicIds, ruleCatalogue } from '../../model/index.ts';
 import { listKnownValues } from '../../profile/value.ts';
 import type { Command, Flag, Positional } from '../command.ts';
 import { commands, type CommandEntry } from '../commands/index.ts';
@@ -83,7 +83,7 @@ function completeFlagValue(
   if (name === 'such-that' || name === 'budget') return [...headlineIds, ...listPublicIds()];
   if (listItems !== undefined || name === 'show' || name === 'of') {
     const before = current.slice(0, current.lastIndexOf(',') + 1);
-    return (listItems ?? listMetricIds()).map((id) => `${before}${id}`);
+    return (listItems ?? [...headlineIds, ...listMetricIds()]).map((id) => `${before}${id}`);
   }
   const known = path === undefined ? choices.map(String) : listKnownValues(path);
   // Synonyms would clutter the list, so they are offered only if no regular choice matches.
@@ -101,15 +101,14 @@ function completeAssignment(current: string): readonly string[] {
     : listKnownValues(resolveKey(path)).map((word) => `${path}=${word}`);
 }
 
-const listMetricIds = (): readonly string[] => [...headlineIds, ...listKnownFigures().keys()];
-
 function completePositional(
   [command, first]: readonly string[],
   name: string,
   { choices = [] }: Positional,
 ): readonly string[] {
   // The FIGURE argument of `explain` is a metric, an input or a rule.
-  if (name === 'FIGURE') return [...new Set([...listMetricIds(), ...shortKeys, ...ruleCatalogue.map(({ id }) => id)])];
+  if (name === 'FIGURE')
+    return [...new Set([...headlineIds, ...listMetricIds(), ...shortKeys, ...ruleCatalogue.map(({ id }) => id)])];
   if (name === 'show') return [name, ...listEntryNames(command)];
   if (name === 'NAME' || name === 'ID') return first === 'show' ? listEntryNames(command) : [];
   if (name === 'INPUT') return inputKeys.filter((key) => inputAt(resolveKey(key))?.kind === 'quantity');

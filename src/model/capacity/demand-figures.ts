@@ -3,7 +3,7 @@ import type { Design } from '../designs/design.ts';
 import { recognizesNewEvents } from '../designs/design.ts';
 import { allDesigns, designs } from '../designs/index.ts';
 import type { KeyPlace } from '../designs/key-place.ts';
-import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { type Declarations, type FigureDeclaration, step } from '../formula/figure.ts';
 import { countRows } from '../stores/load.ts';
 import type { Store } from '../stores/store.ts';
 import { isOutbox } from '../stores/store.ts';
@@ -140,26 +140,42 @@ const nodes = {
   ),
 };
 
-function countWriteUnits(table: TableSpec): string {
+function countBilledWrites(table: TableSpec): string {
   const [inserts, updates, deletes] = ['insert', 'update', 'delete'].map((kind) =>
     metricOf(table, `${kind}sPerSecond`),
   );
-  const [units, indexes] = [metricOf(table, 'writeUnitsPerRow'), metricOf(table, 'dynamodb.indexes')];
   if (table.role === 'offsets') return `2 * ${updates}`;
-  const ofIndexes = `(${inserts} + ${deletes}) * either(${indexes}, 0)`;
   // Only the insert of an event is in a transaction.
-  if (isOutbox(table.role)) return `(2 * ${inserts} + ${updates} + ${deletes}) * ${units} + ${ofIndexes}`;
-  return `((${inserts} + provision.rejectedPerSecond) * (1 + provision.keyInTransaction) + ${updates} * (1 + provision.inTransaction) + ${deletes}) * ${units} + ${ofIndexes}`;
+  if (isOutbox(table.role)) return `2 * ${inserts} + ${updates} + ${deletes}`;
+  return `(${inserts} + provision.rejectedPerSecond) * (provision.keyInTransaction ? 2 : 1) + ${updates} * (provision.inTransaction ? 2 : 1) + ${deletes}`;
 }
 
+function listWriteSteps(table: TableSpec): readonly (readonly [string, FigureDeclaration])[] {
+  const own = (name: string): string => metricOf(table, name);
+  const ofIndexes = `(${own('insertsPerSecond')} + ${own('deletesPerSecond')}) * either(${own('dynamodb.indexes')}, 0)`;
+  const items = [
+    `provision.${table.key}.writes`,
+    step(`${table.label}: billed writes`, 'row/s', countBilledWrites(table)),
+  ] as const;
+  return table.role === 'offsets'
+    ? [items]
+    : [items, [`provision.${table.key}.indexWrites`, step(`${table.label}: index writes`, 'row/s', ofIndexes)]];
+}
+
+const countWriteUnits = (table: TableSpec): readonly string[] =>
+  table.role === 'offsets'
+    ? [`provision.${table.key}.writes`]
+    : [`provision.${table.key}.writes * ${metricOf(table, 'writeUnitsPerRow')}`, `provision.${table.key}.indexWrites`];
+
 /** The write units per second that the effect takes by itself, if it shares a transaction with the design. */
-export const effectWriteUnits = `provision.inTransaction * either(cost.effectWriteUnits, 1) * ${countRows('inbox.insertsPerSecond')}`;
+export const effectWriteUnits = `when(provision.inTransaction, either(cost.effectWriteUnits, 1)) * ${countRows('inbox.insertsPerSecond')}`;
 
 const declareWriteUnits = (tables: readonly TableSpec[]): Declarations => ({
+  ...Object.fromEntries(tables.flatMap(listWriteSteps)),
   'provision.writeUnits': declare(
     'write units per second',
     '1',
-    tables.length === 0 ? '0' : countRows(sum(...tables.map(countWriteUnits))),
+    tables.length === 0 ? '0' : countRows(sum(...tables.flatMap(countWriteUnits))),
     'A transaction doubles each write, except to an index. Failed conditions and explicit deletes are billed; TTL deletes are free.',
   ),
   'provision.totalWriteUnits': declare(

@@ -1,6 +1,6 @@
-import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
+import { type Declarations, type ScopedDeclaration, step } from '../formula/figure.ts';
 import type { TableSection } from '../inputs/profile.ts';
-import { countPages, countRows, declareLoad, type LoadModel } from '../stores/load.ts';
+import { countPages, countRows, enclose, declareLoad, type LoadModel } from '../stores/load.ts';
 import type { Store } from '../stores/store.ts';
 import { metricOf } from '../tables/metric-ids.ts';
 import { resolveName } from '../tables/scope.ts';
@@ -9,12 +9,12 @@ import type { TableSpec } from '../tables/table.ts';
 type ScopedDeclarations = Readonly<Record<string, ScopedDeclaration>>;
 
 /** From the mean over all shards to the peak of one. */
-const atPeak = (mean: string): string => `(${mean}) * workload.peakFactor / load.shards`;
+const atPeak = (mean: string): string => `${enclose(mean)} * workload.peakFactor / load.shards`;
 
 /** CPU units per second that one vCPU delivers. One unit is a default pgbench (TPC-B) transaction. */
 const speed = 'either(provision.tpcbPerVcpu, usualCpuSpeed)';
 const flushesOf = (commits: string): string =>
-  `given(provision.commitsPerSecond) * shortest(${commits}, oneSecond / load.flushTime)`;
+  `ifGiven(provision.commitsPerSecond, shortest(${commits}, oneSecond / load.flushTime))`;
 const drainFactor = 'drain.rate / traffic.peakPerSecond';
 
 const declareUse = (resource: string, expression: string, note: string) =>
@@ -43,27 +43,29 @@ function declareDatabase(
   model: LoadModel,
   section: TableSection,
 ): ScopedDeclarations {
-  // In the `outbox` section, the effect is the producer's business transaction.
-  const [batch, effects] = [`${section}.messagesPerTransaction`, `provision.hasEffect * ${section}.insertsPerSecond`];
+  const batch = `${section}.messagesPerTransaction`;
   const keys = tables.find(({ role }) => role !== 'offsets');
   const idOf = (table: TableSpec, name: string): string =>
     table === keys && `table.${name}` in model.byCache ? `provision.table.${name}` : metricOf(table, name);
   const sum = (name: string, none: string): string => tables.map((table) => idOf(table, name)).join(' + ') || none;
   // The pages of a table of unknown size are left out, which makes the result a lower bound.
   const pages = (name: string): string => (keys === undefined ? '0' : `either(${countPages(sum(name, ''))}, 0)`);
-  const [misses, writes] = [pages('pageReadsPerSecond'), pages('pageWritesPerSecond')];
   const hasVacuum = 'table.vacuumReadsPerSecond' in model.byCache;
-  const reads = hasVacuum ? `${misses} + ${pages('vacuumReadsPerSecond')}` : misses;
+  const reads = hasVacuum ? 'provision.cacheMisses + provision.vacuumReads' : 'provision.cacheMisses';
   // `effectCpu` and `effectLog` are [per message, per transaction]. `pageBytes` is [per read, per write].
   const { effectCpu, effectLog, pageBytes } = model;
-  const log = `${effects} * (${effectLog[0]} + ${effectLog[1]} / ${batch}) + ${sum('walPerSecond', '0 * flushBytes / oneSecond')}`;
-  const transfer = `((${reads}) * ${pageBytes[0]} + ${writes} * ${pageBytes[1]}) * onePage / oneSecond`;
   return {
     ...(keys && declareForMachine(keys, store, model)),
+    // In the `outbox` section, the effect is the producer's business transaction.
+    'provision.effects': step(
+      'effects in this database',
+      'row/s',
+      `when(provision.hasEffect, ${section}.insertsPerSecond)`,
+    ),
     'provision.commitsPerSecond': declareLoad(
       'commits per second at peak',
       '1',
-      atPeak(`${countRows(`${effects} / ${batch}`)} + ${sum('commitsPerSecond', '0')}`),
+      atPeak(`${countRows(`provision.effects / ${batch}`)} + ${sum('commitsPerSecond', '0')}`),
       'The transactions of the effect, and the writes that commit on their own.',
     ),
     'provision.addedVcpus': declareLoad(
@@ -72,12 +74,22 @@ function declareDatabase(
       `${atPeak(sum('cpuUnitsPerSecond', '0'))} / ${speed}`,
       'The CPU of the dedup tables at peak.',
     ),
+    'provision.effectCpu': step(
+      'CPU units of the effect',
+      '1',
+      `${countRows('provision.effects')} * (either(effect.cpuUnits, ${effectCpu[0]}) + ${effectCpu[1]} / ${batch})`,
+    ),
     'provision.vcpus': declareLoad(
       'vCPUs at peak',
       '1',
-      `${atPeak(`${countRows(effects)} * (either(effect.cpuUnits, ${effectCpu[0]}) + ${effectCpu[1]} / ${batch})`)} / ${speed} + provision.addedVcpus`,
+      `${atPeak('provision.effectCpu')} / ${speed} + provision.addedVcpus`,
       'Fully used vCPUs per shard, for the effect and the dedup tables.',
     ),
+    'provision.cacheMisses': step('cache misses per second', '1', pages('pageReadsPerSecond')),
+    'provision.pagesWritten': step('pages written per second', '1', pages('pageWritesPerSecond')),
+    ...(hasVacuum && {
+      'provision.vacuumReads': step('pages that vacuum reads per second', '1', pages('vacuumReadsPerSecond')),
+    }),
     'provision.pagesRead': declareLoad(
       'pages read per second at peak',
       '1',
@@ -87,13 +99,13 @@ function declareDatabase(
     'provision.readIops': declareLoad(
       'read IOPS at peak',
       '1',
-      atPeak(hasVacuum ? `${misses} + ${pages('vacuumReadsPerSecond')} / pagesPerVacuumRead` : misses),
+      atPeak(hasVacuum ? `${reads} / pagesPerVacuumRead` : reads),
       'Cache misses, and the sequential reads of vacuum.',
     ),
     'provision.addedIops': declareLoad(
       'IOPS added by dedup',
       '1',
-      `provision.readIops + ${atPeak(writes)}`,
+      `provision.readIops + ${atPeak('provision.pagesWritten')}`,
       'The page reads and writes of the dedup tables at peak.',
     ),
     'provision.iops': declareLoad(
@@ -102,10 +114,20 @@ function declareDatabase(
       `${flushesOf('provision.commitsPerSecond')} + provision.addedIops`,
       "Per shard. Concurrent commits share a flush. The effect's own pages are not counted.",
     ),
+    'provision.logBytes': step(
+      'log written',
+      'B/s',
+      `provision.effects * (${effectLog[0]} + ${effectLog[1]} / ${batch}) + ${sum('walPerSecond', '0 * flushBytes / oneSecond')}`,
+    ),
+    'provision.pageBytes': step(
+      'pages read and written',
+      'B/s',
+      `((${reads}) * ${pageBytes[0]} + provision.pagesWritten * ${pageBytes[1]}) * onePage / oneSecond`,
+    ),
     'provision.bandwidth': declareLoad(
       'disk bandwidth at peak',
       'B/s',
-      `${atPeak(`${log} + ${transfer}`)} + (provision.iops - provision.addedIops) * flushBytes / oneSecond`,
+      `${atPeak('provision.logBytes + provision.pageBytes')} + (provision.iops - provision.addedIops) * flushBytes / oneSecond`,
       'The log, the pages and the flushes of one shard.',
     ),
     ...databaseFigures,
@@ -135,13 +157,13 @@ const databaseFigures: Declarations = {
   'provision.vcpusLow': declareLoad(
     'vCPUs at peak, low estimate',
     '1',
-    'provision.vcpus * either(given(provision.tpcbPerVcpu) / calibratedCpuError, usualCpuSpeed / fastCpuSpeed)',
+    'provision.vcpus * either(ifGiven(provision.tpcbPerVcpu, 1 / calibratedCpuError), usualCpuSpeed / fastCpuSpeed)',
     'With a fast CPU, or within the error of a calibrated one.',
   ),
   'provision.vcpusHigh': declareLoad(
     'vCPUs at peak, high estimate',
     '1',
-    'provision.vcpus * either(given(provision.tpcbPerVcpu) * calibratedCpuError, usualCpuSpeed / slowCpuSpeed)',
+    'provision.vcpus * either(ifGiven(provision.tpcbPerVcpu, calibratedCpuError), usualCpuSpeed / slowCpuSpeed)',
     'With a slow CPU, or within the error of a calibrated one.',
   ),
   'provision.drainVcpus': declareLoad(

@@ -1,4 +1,4 @@
-import type { Declarations } from '../formula/figure.ts';
+import { type Declarations, step } from '../formula/figure.ts';
 import type { BillingModel } from '../inputs/prices.ts';
 import { type Component, components } from '../results/cost.ts';
 import { countRows } from '../stores/load.ts';
@@ -32,8 +32,9 @@ function billWriteUnits(unit: string, note: string, monthly: (perSecond: string)
       price: 'price.writes',
       note: "Joining a transaction doubles the effect's own writes. This is not part of cost.monthly.",
     },
+    figures: { 'cost.existingReads': step('existing reads in a month', '1', monthly(existingOperations)) },
     // The surcharge equals the ordinary price of the effect's writes.
-    total: `cost.monthly + 2 * cost.effectSurcharge + ${existingGiB} * price.storage + ${chargeFor(monthly(existingOperations), 'price.reads')}`,
+    total: `cost.monthly + 2 * cost.effectSurcharge + ${existingGiB} * price.storage + ${chargeFor('cost.existingReads', 'price.reads')}`,
   };
 }
 
@@ -55,16 +56,26 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
   'cache-nodes': {
     instance: {
       label: 'Nodes',
-      quantity: 'billing.dedicated * cost.shards * provision.nodes * billing.hours',
+      quantity: 'when(billing.dedicated, cost.shards * provision.nodes * billing.hours)',
       unit: 'node-hours',
       price: 'price.instance',
       note: 'Each replica is billed as a node.',
     },
     figures: {
+      'cost.shardsForMemory': step(
+        'shards that the keys need',
+        '1',
+        'ceil(provision.memoryBytes / (billing.instanceMemory * billing.usableMemory))',
+      ),
+      'cost.shardsForCommands': step(
+        'shards that the commands need',
+        '1',
+        'ceil(provision.commandUtilization / either(provision.utilization, usualUtilization) / capped(billing.instanceVcpus))',
+      ),
       'cost.shards': declareCost(
         'shards',
         '1',
-        'given(billing.instanceMemory) * load.shards * longest(1, ceil(provision.memoryBytes / (billing.instanceMemory * billing.usableMemory)), ceil(provision.commandUtilization / either(provision.utilization, usualUtilization) / capped(billing.instanceVcpus)))',
+        'ifGiven(billing.instanceMemory, load.shards * longest(1, cost.shardsForMemory, cost.shardsForCommands))',
         'The keys must fit in the memory that the service does not reserve, and each shard must keep up with its commands.',
       ),
     },
@@ -74,7 +85,7 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
   'cache-serverless': {
     storage: {
       label: 'Data stored',
-      quantity: `billing.dedicated * given(provision.dataBytes) * longest(${dataGiB}, billing.minimumGiB) * billing.hours`,
+      quantity: `ifGiven(provision.dataBytes, when(billing.dedicated, longest(${dataGiB}, billing.minimumGiB) * billing.hours))`,
       unit: 'GiB-hours',
       price: 'price.memory',
       note: 'Data is billed by the hour, with a minimum size. Replication is included.',
@@ -93,7 +104,7 @@ export const billing: Readonly<Record<BillingModel, Billing>> = {
     instance: {
       label: 'Capacity',
       quantity:
-        'billing.dedicated * load.shards * given(provision.memoryBytes) * longest(1, billing.minimumGiB, ceil(provision.memoryBytes / billing.usableMemory / billing.gibibyte)) * billing.hours',
+        'ifGiven(provision.memoryBytes, when(billing.dedicated, load.shards * longest(1, billing.minimumGiB, ceil(provision.memoryBytes / billing.usableMemory / billing.gibibyte)) * billing.hours))',
       unit: 'GiB-hours',
       price: 'price.instance',
       note: 'The whole capacity is billed at the rate of its band.',

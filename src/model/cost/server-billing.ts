@@ -1,6 +1,6 @@
 // Cost formulas for databases that are billed by the instance. In an expression, `either` takes the first known value,
-// `longest` and `shortest` are max and min, and `given(x)` is 1 if x is known and unknown otherwise.
-import { type Declarations, markIntermediate } from '../formula/figure.ts';
+// `longest` and `shortest` are max and min, and `ifGiven(x, y)` is y if x is known.
+import { type Declarations, markIntermediate, step } from '../formula/figure.ts';
 import { countRows } from '../stores/load.ts';
 import {
   type Billing,
@@ -11,6 +11,7 @@ import {
   existingOperations,
   millionsPerMonth,
   type UsageEnd,
+  usageEnds,
   usedStorage,
 } from './charge.ts';
 
@@ -42,7 +43,7 @@ const serverFigures: Declarations = {
     declareCost(
       'added cache in GiB',
       '1',
-      'positive(given(provision.memoryBytes) * shortest(provision.memoryBytes, provision.cacheBytes) - billing.usualCache) / billing.gibibyte',
+      'positive(atMost(provision.memoryBytes, provision.cacheBytes) - billing.usualCache) / billing.gibibyte',
       'The part of the hot index that is in RAM, beyond the cache of the usual instance.',
     ),
   ),
@@ -62,14 +63,22 @@ const scaleIo = (end: UsageEnd): string => (end === 'Monthly' ? '' : ` * either(
  * adds. The cache counts because a larger one is bought to save I/O. If the store has no CPU estimate, the cost is that
  * of the whole instance upgrade (`cost.instance`).
  */
-function shareInstance(end: UsageEnd): string {
+function shareInstance(end: UsageEnd): Declarations {
   const cpu = end === 'Monthly' ? '' : ` * provision.vcpus${end} / provision.vcpus`;
   const load = `longest(provision.addedVcpus${cpu} * price.perVcpu, provision.addedIops${scaleIo(end)} * price.perIops) / ${target}`;
-  return `either(given(provision.addedVcpus) * longest(${load}, cost.addedCacheGiB * price.perGiB) * cost.instanceQuantity, cost.instance)`;
+  return {
+    [`cost.loadPrice${end}`]: step('price of the added CPU or I/O per node-hour', 'USD', load),
+    [`cost.instanceShare${end}`]: step(
+      'share of the instances',
+      'USD',
+      `either(ifGiven(provision.addedVcpus, longest(cost.loadPrice${end}, cost.addedCacheGiB * price.perGiB) * cost.instanceQuantity), cost.instance)`,
+    ),
+  };
 }
 
+const instanceShares = Object.fromEntries(usageEnds.flatMap((end) => Object.entries(shareInstance(end))));
+
 const isFast = 'cost.volumeIops > billing.maximumIops';
-const isLarge = 'longest(cost.volumeIops / billing.includedIops, cost.volumeMiBps / billing.includedMiBps) > 1';
 
 const volumeFigures: Declarations = {
   'cost.volumeIops': declareCost(
@@ -87,13 +96,23 @@ const volumeFigures: Declarations = {
   'cost.dataGiB': declareCost(
     'volume needed for the data in GiB',
     '1',
-    `given(provision.diskBytes) * longest(ceil(${existingGiB} + ${diskGiB}), billing.minimumGiB)`,
+    `ifGiven(provision.diskBytes, longest(ceil(${existingGiB} + ${diskGiB}), billing.minimumGiB))`,
     'The existing storage and the dedup tables, and at least the smallest volume.',
+  ),
+  'cost.isLargeVolume': step(
+    'a small volume is too slow',
+    '1',
+    'longest(cost.volumeIops / billing.includedIops, cost.volumeMiBps / billing.includedMiBps) > 1',
+  ),
+  'cost.gibForSpeed': step(
+    'volume that the speed needs, in GiB',
+    '1',
+    `longest(cost.isLargeVolume ? billing.largeVolumeGiB : 0, ceil(cost.volumeIops / billing.iopsPerGiB), ceil(cost.volumeMiBps / billing.mibpsPerGiB))`,
   ),
   'cost.volumeGiB': declareCost(
     'allocated volume in GiB',
     '1',
-    `given(cost.dataGiB) * longest(cost.dataGiB, ${isLarge} ? billing.largeVolumeGiB : 0, ceil(cost.volumeIops / billing.iopsPerGiB), ceil(cost.volumeMiBps / billing.mibpsPerGiB))`,
+    'ifGiven(cost.dataGiB, longest(cost.dataGiB, cost.gibForSpeed))',
     'A gp3 volume needs 400 GiB to exceed 3,000 IOPS or 125 MiB/s. On Cloud SQL, speed is proportional to size.',
   ),
   'cost.extraIops': declareCost(
@@ -108,10 +127,12 @@ const volumeFigures: Declarations = {
     `cost.servers * (${isFast} ? 0 : either(positive(cost.volumeMiBps - billing.largeVolumeMiBps), 0))`,
     'On all nodes: the bandwidth above that included with the volume.',
   ),
+  'cost.extraIopsPrice': step('added IOPS per month', 'USD', chargeFor('cost.extraIops', 'price.iops')),
+  'cost.extraMiBpsPrice': step('added bandwidth per month', 'USD', chargeFor('cost.extraMiBps', 'price.bandwidth')),
   'cost.provisionedIo': declareCost(
     'provisioned I/O per month',
     'USD',
-    `${isFast} ? cost.extraIops * price.fastIops : ${chargeFor('cost.extraIops', 'price.iops')} + ${chargeFor('cost.extraMiBps', 'price.bandwidth')}`,
+    `${isFast} ? cost.extraIops * price.fastIops : cost.extraIopsPrice + cost.extraMiBpsPrice`,
     'Above the IOPS limit of a general-purpose volume, a fast one such as io2 is bought.',
   ),
   'cost.volumes': declareCost(
@@ -120,10 +141,11 @@ const volumeFigures: Declarations = {
     `cost.servers * cost.volumeGiB * (${isFast} ? price.fastStorage : price.storage) + cost.provisionedIo`,
     'The storage and provisioned I/O of all nodes.',
   ),
+  'cost.addedStorage': step('storage of the dedup tables', 'USD', `cost.servers * ${diskGiB} * price.storage`),
   'cost.speedPrice': declareCost(
     'added price of a faster volume',
     'USD',
-    '(cost.volumeGiB - cost.dataGiB + cost.extraIops + cost.extraMiBps > 0) * positive(cost.volumes - price.baseVolumes - cost.storage) / cost.servers',
+    'when(cost.volumeGiB - cost.dataGiB + cost.extraIops + cost.extraMiBps > 0, positive(cost.volumes - price.baseVolumes - cost.storage) / cost.servers)',
     'What a volume costs beyond that of the effect alone and the storage of the dedup tables.',
   ),
 };
@@ -133,7 +155,7 @@ export const instanceBilling: Billing = {
   instance: upgrade,
   storage: {
     ...usedStorage,
-    quantity: `cost.servers * (billing.dedicated > 0 ? cost.dataGiB : ${diskGiB})`,
+    quantity: `cost.servers * (billing.dedicated ? cost.dataGiB : ${diskGiB})`,
     note: 'Each node has its own disk, including headroom. A server used only for dedup pays for its whole volume.',
   },
   iops: {
@@ -143,13 +165,12 @@ export const instanceBilling: Billing = {
     price: 'cost.speedPrice',
     note: 'Provisioned IOPS and bandwidth, and storage that is bought only for its speed.',
   },
-  figures: { ...serverFigures, ...volumeFigures },
+  figures: { ...serverFigures, ...volumeFigures, ...instanceShares },
   total: 'cost.totalInstance + cost.volumes',
   usage: (end) =>
-    `${shareInstance(end)} + cost.servers * ${diskGiB} * price.storage + either(cost.provisionedIo * provision.addedIops${scaleIo(end)} / ${target} / cost.volumeIops, billing.free)`,
+    `cost.instanceShare${end} + cost.addedStorage + either(cost.provisionedIo * provision.addedIops${scaleIo(end)} / ${target} / cost.volumeIops, billing.free)`,
 };
 
-const fullLogWrites = `${countRows('provision.writesPerSecond')} * provision.bytesPerRow / (4096 * oneByte)`;
 const atMean = (peak: string): string => `either(${peak} * load.shards / workload.peakFactor, 0)`;
 
 /** Instances on storage that bills each I/O, as on Aurora. */
@@ -165,23 +186,37 @@ export const sharedStorageBilling: Billing = {
   },
   writes: {
     label: 'Write I/O',
-    quantity: millionsPerMonth(
-      `given(provision.writesPerSecond * provision.bytesPerRow) * longest(${fullLogWrites}, (${countRows('provision.writesPerSecond')} > 0) * ${atMean('provision.commitsPerSecond')})`,
-    ),
+    quantity: millionsPerMonth('ifGiven(cost.fullLogWrites, longest(cost.fullLogWrites, cost.commitWrites))'),
     unit: 'million I/Os',
     price: 'price.writes',
     note: 'The high estimate: the dedup rows of each transaction take one more 4 KiB log write.',
   },
   figures: {
     ...serverFigures,
+    ...instanceShares,
+    'cost.fullLogWrites': step(
+      'full log writes per second',
+      '1',
+      `${countRows('provision.writesPerSecond')} * provision.bytesPerRow / (4096 * oneByte)`,
+    ),
+    'cost.commitWrites': step(
+      'commits per second',
+      '1',
+      `when(${countRows('provision.writesPerSecond')} > 0, ${atMean('provision.commitsPerSecond')})`,
+    ),
+    'cost.existingIo': step(
+      'existing I/O per month',
+      'USD',
+      `load.shards * ${millionsPerMonth(existingOperations)} * price.writes`,
+    ),
     'cost.writesLow': declareCost(
       'writes per month, low estimate',
       'USD',
-      `${millionsPerMonth(fullLogWrites)} * price.writes`,
+      `${millionsPerMonth('cost.fullLogWrites')} * price.writes`,
       'Concurrent commits fill every 4 KiB log write.',
     ),
   },
-  total: `cost.totalInstance + cost.storage + cost.iops + cost.writes + load.shards * ${existingGiB} * price.storage + load.shards * ${millionsPerMonth(existingOperations)} * price.writes`,
+  total: `cost.totalInstance + cost.storage + cost.iops + cost.writes + load.shards * ${existingGiB} * price.storage + cost.existingIo`,
   usage: (end) =>
-    `${shareInstance(end)} + cost.storage + cost.iops${scaleIo(end)} + ${end === 'Low' ? 'cost.writesLow' : 'cost.writes'}`,
+    `cost.instanceShare${end} + cost.storage + cost.iops${scaleIo(end)} + ${end === 'Low' ? 'cost.writesLow' : 'cost.writes'}`,
 };

@@ -1,4 +1,4 @@
-import { cite, type FigureDeclaration } from '../formula/figure.ts';
+import { cite, type FigureDeclaration, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, readOptionalChoice, flag, quantity, type DerivedInput } from '../inputs/profile.ts';
 import { allDelays } from './delays.ts';
@@ -6,23 +6,13 @@ import { findKeyRetention, findLaterCall } from './effects.ts';
 
 const publishDelays = allDelays.filter(({ cause, trigger }) => cause !== 'redelivery' && trigger === 'system');
 
-/** An expression that caps a dedup window at the time for which the sender reuses a message's key. */
-const capAtKeyLifetime = (window: string): string =>
-  `${window} > producer.keyLifetime ? producer.keyLifetime : ${window}`;
-
-/**
- * An expression for the number of replayed messages that arrive after their keys have expired from a dedup window. New
- * traffic slows a replay, which delays its later messages further.
- */
-export const replayedBeyond = (window: string): string =>
-  `(horizon.replay > ${window} ? shortest(workload.throughput * horizon.replay, workload.throughput * (horizon.replay - ${window}) * either(1 / positive(1 - workload.throughput / drain.rate), 1)) : 0 * workload.throughput * horizon.replay)`;
-
 /** The dedup windows of the broker and of the provider of an external call. */
 export const brokerRetention = cite(sections.brokers, {
   'broker.window': {
     label: 'effective broker window',
     unit: 's',
-    expression: capAtKeyLifetime('shortest(producer.brokerWindow, producer.brokerCountLimit / traffic.peakPerSecond)'),
+    expression:
+      'atMost(shortest(producer.brokerWindow, producer.brokerCountLimit / traffic.peakPerSecond), producer.keyLifetime)',
     note: 'How long the broker is guaranteed to detect a repeated ID. The key lifetime of the sender also limits it.',
   },
   'broker.countLimitRate': {
@@ -65,7 +55,7 @@ export const brokerRetention = cite(sections.brokers, {
   'keys.window': {
     label: 'provider window',
     unit: 's',
-    expression: capAtKeyLifetime('keys.retention'),
+    expression: 'atMost(keys.retention, producer.keyLifetime)',
     note: 'How long both the external API and the sender retain an idempotency key.',
   },
   'keys.coverage': {
@@ -74,10 +64,23 @@ export const brokerRetention = cite(sections.brokers, {
     expression: 'keys.window / window.required',
     note: 'The provider window divided by the required window. Below 1, late duplicates are missed.',
   },
+  'escape.replayed': step('messages in the longest replay', 'msg', 'workload.throughput * horizon.replay'),
+  // Keys keep expiring while a replay catches up with them.
+  'escape.catchUpFactor': step(
+    'factor by which catching up lengthens a replay',
+    '1',
+    'either(1 / positive(1 - workload.throughput / drain.rate), 1)',
+  ),
+  'keys.replayedLate': step(
+    'replayed after the provider forgot their keys',
+    'msg',
+    'workload.throughput * (horizon.replay - keys.window) * escape.catchUpFactor',
+  ),
   'keys.escaping': {
     label: 'calls repeated by a manual replay',
     unit: 'msg',
-    expression: `given(keys.window) * ${replayedBeyond('keys.window')}`,
+    expression:
+      'ifGiven(keys.window, horizon.replay > keys.window ? shortest(escape.replayed, keys.replayedLate) : 0 * escape.replayed)',
     note: 'Replayed messages whose idempotency keys expire before they are processed.',
   },
 });
@@ -122,11 +125,16 @@ export const retentionInputs = {
 
 /** How long the source retains messages, and how many are lost if a consumer outage lasts longer. */
 export const logRetention = {
+  'retention.byteRate': step(
+    'bytes written to the log',
+    'B/s',
+    'total(workload.throughput / oneMessage * source.messageSize, source.otherBytes)',
+  ),
   'retention.effective': {
     label: 'source retention',
     unit: 's',
     expression:
-      'shortest(source.retention, source.retentionCount / workload.throughput, source.retentionParts * source.retentionBytes / total(workload.throughput / oneMessage * source.messageSize, source.otherBytes))',
+      'shortest(source.retention, source.retentionCount / workload.throughput, source.retentionParts * source.retentionBytes / retention.byteRate)',
     note: 'The shortest of the time, count and byte limits of the broker, allowing for other traffic in the same storage.',
     source: sections.brokers,
   },
@@ -138,11 +146,15 @@ export const logRetention = {
     source: sections.brokers,
     isIntermediate: true,
   },
+  'retention.skipped': step(
+    'backlog that an offset reset skips',
+    's',
+    'horizons.outage > retention.longestOutage ? when(consumer.skipsBacklog, retention.longestOutage) : noTime',
+  ),
   'retention.lostByOutage': {
     label: 'deleted or skipped unread after an outage',
     unit: 'msg',
-    expression:
-      '(positive(horizons.outage - retention.longestOutage) + (horizons.outage > retention.longestOutage ? consumer.skipsBacklog * retention.longestOutage : noTime)) * workload.throughput',
+    expression: '(positive(horizons.outage - retention.longestOutage) + retention.skipped) * workload.throughput',
     note: 'Messages that expire before the consumer returns are lost. Its offset is then out of range, so auto.offset.reset=latest skips the rest of the backlog too.',
     source: sections.brokers,
   },
@@ -181,31 +193,35 @@ export const warehouseInputs = {
 
 /** The insert deduplication of a warehouse. */
 export const warehouseRetention = cite(sections.brokers, {
+  'effect.blockWindow': step(
+    'time that the remembered blocks span',
+    's',
+    'effect.dedupBlocks * effect.messagesPerToken * oneMessage / (workload.throughput * either(effect.blocksPerInsert, 1))',
+  ),
   'effect.dedupWindow': {
     label: 'insert dedup window',
     unit: 's',
-    expression:
-      '(effect.messagesPerToken <= 0 ? 0 : 1) * shortest(effect.dedupTime, effect.dedupBlocks * effect.messagesPerToken * oneMessage / (workload.throughput * either(effect.blocksPerInsert, 1)))',
+    expression: 'unless(effect.messagesPerToken <= 0, shortest(effect.dedupTime, effect.blockWindow))',
     note: 'How long the store detects a repeated insert at the mean rate. Tokens expire only as new inserts arrive.',
   },
   'effect.repeatedByLostAnswer': {
     label: 'rewritten after a lost response, at most',
     unit: 'msg',
-    expression: 'effect.cutsAnew * consumer.batch * (source.deliveries - 1)',
+    expression: 'when(effect.cutsAnew, consumer.batch * (source.deliveries - 1))',
     note: 'A redelivered batch has a new token. If one of its messages always fails, every delivery writes the batch again.',
   },
   'effect.rowsPerDay': {
     label: 'rows stored per day before dedup',
     unit: 'row/day',
     expression:
-      'total(traffic.perDay, effect.keepsRepeats * duplicates.total) * given(effect.keepsRepeats * traffic.perDay) * rowPerMessage',
+      'ifGiven(effect.keepsRepeats, traffic.perDay, total(traffic.perDay, when(effect.keepsRepeats, duplicates.total)) * rowPerMessage)',
     note: 'One row per delivery if the store removes duplicates later.',
   },
   'observed.rowsStored': {
     label: 'observed rows before dedup',
     unit: 'row',
     expression:
-      '(effect.keepsRepeats > 0 ? observed.deliveries : observed.unique) * given(effect.keepsRepeats) * rowPerMessage',
+      'ifGiven(effect.keepsRepeats, (effect.keepsRepeats ? observed.deliveries : observed.unique) * rowPerMessage)',
     note: 'The rows in the store at the end of the observed run.',
   },
 });

@@ -1,6 +1,5 @@
-// Formulas for duplicate delays, the dedup window and observed duplicate rates. In an expression, `0 / 0` (NaN) marks a
-// value as absent, and `either` takes its first argument that is present.
-import { cite } from '../formula/figure.ts';
+// Formulas for duplicate delays, the dedup window and observed duplicate rates.
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { allDelays } from './delays.ts';
 import { assumedDelays } from './oldest-messages.ts';
@@ -20,17 +19,32 @@ export const horizons = cite(sections.window, {
     expression: 'producer.upstreamHorizon',
     note: 'How long callers may send the same business key again.',
   },
+  'redelivery.lastRun': step(
+    'time for the last delivery',
+    's',
+    'longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)',
+  ),
+  'redelivery.toLimit': step(
+    'time until the delivery limit',
+    's',
+    'ifGiven(lease.waits, shortest(retention.effective, total(lease.waits, lease.backoffs) + redelivery.lastRun))',
+  ),
+  'redelivery.withoutLimit': step(
+    'time of redeliveries without a limit',
+    's',
+    'when(lease.withoutLimit, either(retention.effective, finite(lease.lastWait)))',
+  ),
   'horizon.redelivery': {
     label: 'redelivery',
     unit: 's',
     expression:
-      'longest(horizons.redelivery, retry.delay, redelivery.follows * either(given(lease.waits) * shortest(retention.effective, total(lease.waits, lease.backoffs) + longest(lease.lastWait, consumer.slowTime, consumer.workTime, lease.held)), lease.withoutLimit * either(retention.effective, finite(lease.lastWait)), consumer.pollInterval))',
+      'longest(horizons.redelivery, retry.delay, when(redelivery.follows, either(redelivery.toLimit, redelivery.withoutLimit, consumer.pollInterval)))',
     note: 'The time from the first delivery to the end of the last one. Without a delivery limit it is the retention, or else one timeout, which is a lower bound; on a log it is the maximum poll interval, or the time for which a late or failing run is retried. The longer of the stated and the calculated delay applies.',
   },
   'redelivery.oneTimeout': {
     label: 'redelivery after a single timeout',
     unit: 's',
-    expression: 'lease.held > lease.firstInterval ? horizon.redelivery : lease.hasOnlyTimeouts * lease.lastWait',
+    expression: 'lease.held > lease.firstInterval ? horizon.redelivery : when(lease.hasOnlyTimeouts, lease.lastWait)',
     note: 'A window below this fails. Several timeouts in a row are only a condition, as they are without a delivery limit. If processing is known to outlast the timeout, all of them count.',
     isIntermediate: true,
   },
@@ -52,25 +66,43 @@ export const horizons = cite(sections.window, {
     expression: 'horizons.outage + (drain.rate > workload.throughput ? outage.drainTime : noTime)',
     note: 'How long consumers lag. A drain time that is unknown or unbounded is left out.',
   },
+  'outage.untilCommitted': step(
+    'outage and the time between commits',
+    's',
+    'horizons.outage + either(consumer.commitInterval, source.partitions * consumer.commitEvery / workload.throughput)',
+  ),
+  'outage.senderRetries': step(
+    'retries of a sender that outlast the outage',
+    's',
+    'horizons.outage > sender.retryTime ? absent : sender.retryTime',
+  ),
+  'outage.untilRepeated': step(
+    'time until an interrupted message returns',
+    's',
+    'shortest(outage.senderRetries, either(outage.untilCommitted, total(horizons.outage, outage.drainTime)))',
+  ),
   'horizon.outage': {
     label: 'redelivery after an outage',
     unit: 's',
-    expression:
-      'horizons.outage > noTime ? shortest((horizons.outage > sender.retryTime ? 0 / 0 : 1) * sender.retryTime, either(horizons.outage + consumer.commitInterval, horizons.outage + source.partitions * consumer.commitEvery / workload.throughput, total(horizons.outage, outage.drainTime))) : horizons.outage',
+    expression: 'horizons.outage > noTime ? outage.untilRepeated : horizons.outage',
     note: 'A log redelivers uncommitted messages first. An unordered queue can redeliver them at any time until the backlog is drained. It does not count toward the required window if the sender gives up during the outage.',
   },
   'outage.redeliveryDelay': {
     label: 'redelivery after an outage, if there is one',
     unit: 's',
-    expression: '(horizons.outage > sender.retryTime ? 0 / 0 : 1) * horizon.outage',
+    expression: 'horizons.outage > sender.retryTime ? absent : horizon.outage',
     note: 'Absent if the sender gives up during the outage, because it then redelivers nothing.',
     isIntermediate: true,
   },
+  'outage.delaysResends': step(
+    'an outage delays resends',
+    '1',
+    'when(outage.redeliveryDelay > noTime, broker.required > noTime)',
+  ),
   'horizon.delayedResend': {
     label: 'resend delayed by an outage',
     unit: 's',
-    expression:
-      '(outage.redeliveryDelay > noTime ? (broker.required > noTime ? memory.hasTtl : 0 / 0) : 0 / 0) * (broker.required + outage.recoveryTime)',
+    expression: 'outage.delaysResends ? when(memory.hasTtl, broker.required + outage.recoveryTime) : absent',
     note: 'A TTL runs on while a resend waits for the consumer, so the two delays add up.',
   },
   'horizon.replay': {
@@ -103,26 +135,40 @@ const delays = allDelays.map(({ metric }) => metric);
 const assumed = assumedDelays.map(({ metric }) => metric);
 
 export const window = cite(sections.window, {
+  'window.longestDelay': step(
+    'longest bounded delay, stated or assumed',
+    's',
+    `longest(${[...delays, ...assumed].map((delay) => `finite(${delay})`).join(', ')})`,
+  ),
   'window.default': {
     label: 'default window',
     unit: 's',
-    expression: `longest(usualWindow, ceil(longest(${[...delays, ...assumed].map((delay) => `finite(${delay})`).join(', ')}) / oneDay) * oneDay)`,
+    expression: 'longest(usualWindow, ceil(window.longestDelay / oneDay) * oneDay)',
     note: 'The longest bounded or assumed delay in whole days, and at least 7 d.',
     isIntermediate: true,
   },
   'window.configured': {
     label: 'stated or chosen window',
     unit: 's',
-    expression: 'either(memory.windowSaid * inbox.window, window.default)',
+    expression: 'either(when(memory.windowSaid, inbox.window), window.default)',
     note: 'inbox.window, or else the default window.',
     statedBy: 'memory.windowSaid',
     isIntermediate: true,
   },
+  'window.ofCount': step(
+    'time in which the count limit is reached',
+    's',
+    'ifGiven(memory.keptByClear, inbox.countLimit / workload.throughput)',
+  ),
+  'window.stated': step(
+    'stated window',
+    's',
+    'either(when(inbox.isUncleaned, window.uncleaned), when(memory.windowSaid, inbox.window))',
+  ),
   'window.requested': {
     label: 'requested window',
     unit: 's',
-    expression:
-      'either(inbox.isUncleaned * window.uncleaned, memory.windowSaid * inbox.window, memory.generations * inbox.generationPeriod, given(memory.keptByClear) * inbox.countLimit / workload.throughput, window.configured)',
+    expression: 'either(window.stated, memory.generations * inbox.generationPeriod, window.ofCount, window.configured)',
     note: 'How long keys should be retained. For rotated or cleared sets it defaults to one full cycle.',
   },
   'window.required': {

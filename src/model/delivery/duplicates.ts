@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** What arrives. */
@@ -28,22 +28,31 @@ export const duplicates = cite(sections.duplicates, {
   'duplicates.ceiling': {
     label: 'most duplicates that the handlers can run',
     unit: 'msg/day',
-    expression: 'given(consumer.atWork) * longest(retry.ceiling, run.ceiling)',
+    expression: 'ifGiven(consumer.atWork, longest(retry.ceiling, run.ceiling))',
     note: 'This limits each cause on the consumer side, and their sum.',
     isIntermediate: true,
   },
+  'duplicates.limit': step(
+    'most messages that can repeat in a day',
+    'msg/day',
+    'shortest(traffic.perDay, duplicates.ceiling)',
+  ),
+  'retry.failedSends': step('sends that are retried', 'msg/day', 'producer.repeats * traffic.perDay'),
+  'retry.cutSends': step(
+    'sends in flight when a connection is cut',
+    'msg/day',
+    'atMost(producer.connectionCuts * producer.inFlight, traffic.perDay)',
+  ),
   'duplicates.producerRetry': {
     label: 'producer retry after a lost acknowledgement',
     unit: 'msg/day',
-    expression:
-      '(1 - producer.removesRetries) * producer.storedShare * total(producer.repeats * traffic.perDay, atMost(producer.connectionCuts * producer.inFlight, traffic.perDay))',
+    expression: 'unless(producer.removesRetries, producer.storedShare * total(retry.failedSends, retry.cutSends))',
     note: 'Sends that the broker stored and the client retried after a timeout or disconnect. An idempotent producer removes them within a session.',
   },
   'duplicates.producerRetryWorst': {
     label: 'producer retry, worst',
     unit: 'msg/day',
-    expression:
-      '(1 - producer.removesRetries) * total(producer.repeats * traffic.perDay * workload.peakFactor, atMost(producer.connectionCuts * producer.inFlight, traffic.perDay))',
+    expression: 'unless(producer.removesRetries, total(retry.failedSends * workload.peakFactor, retry.cutSends))',
     note: 'Assumes the peak rate, and that the broker had stored every retried send.',
   },
   'duplicates.upstreamResend': {
@@ -90,11 +99,16 @@ export const duplicates = cite(sections.duplicates, {
     expression: 'total(duplicates.hop1, duplicates.hop2)',
     note: 'The duplicates that reach the consumer, from all causes.',
   },
+  'duplicates.consumerWorst': step(
+    'consumer side, worst',
+    'msg/day',
+    'total(duplicates.rebalanceWorst, duplicates.consumerCrashWorst, duplicates.leaseExpiryWorst, duplicates.fullBufferWorst, duplicates.lateRunWorst, duplicates.handlerErrorWorst)',
+  ),
   'duplicates.worst': {
     label: 'duplicates per day, worst',
     unit: 'msg/day',
     expression:
-      'total(duplicates.producerRetryWorst, duplicates.upstreamResendWorst, duplicates.outboxRelayWorst, atMost(total(duplicates.rebalanceWorst, duplicates.consumerCrashWorst, duplicates.leaseExpiryWorst, duplicates.fullBufferWorst, duplicates.lateRunWorst, duplicates.handlerErrorWorst), duplicates.ceiling))',
+      'total(duplicates.producerRetryWorst, duplicates.upstreamResendWorst, duplicates.outboxRelayWorst, atMost(duplicates.consumerWorst, duplicates.ceiling))',
     note: 'The worst case of every cause on the same day.',
   },
   'duplicates.shareOfUnique': {
@@ -109,11 +123,20 @@ export const duplicates = cite(sections.duplicates, {
     expression: '1 / (1 + traffic.perDay / duplicates.total)',
     note: 'Duplicates divided by all deliveries.',
   },
+  'loss.interrupted': step(
+    'messages whose processing is interrupted',
+    'msg/day',
+    'total(duplicates.rebalance, duplicates.consumerCrash, duplicates.leaseExpiry, duplicates.lateRun)',
+  ),
+  'loss.failed': step(
+    'messages whose handler fails',
+    'msg/day',
+    'when(loss.countsErrors, consumer.errorRate * traffic.perDay)',
+  ),
   'loss.atMostOnce': {
     label: 'messages lost with at-most-once',
     unit: 'msg/day',
-    expression:
-      'atMost(total(atMost(total(duplicates.rebalance, duplicates.consumerCrash, duplicates.leaseExpiry, duplicates.lateRun), duplicates.ceiling), loss.countsErrors * consumer.errorRate * traffic.perDay), traffic.perDay)',
+    expression: 'atMost(total(atMost(loss.interrupted, duplicates.ceiling), loss.failed), traffic.perDay)',
     note: 'A consumer that commits before processing loses the messages that would otherwise be redelivered, each at most once, and those whose handler fails.',
   },
 });
@@ -126,11 +149,20 @@ export const repeats = cite(sections.brokers, {
     expression: 'secondsPerDay / producer.repeatPeriod',
     note: 'How often a periodic producer publishes the same ID.',
   },
+  'repeats.pastFixed': step(
+    'publishes that a fixed window accepts',
+    '1/day',
+    'repeats.perDay / longest(1, ceil(broker.window / producer.repeatPeriod))',
+  ),
+  'repeats.pastSliding': step(
+    'publishes that a sliding window accepts',
+    '1/day',
+    'unless(producer.repeatPeriod < broker.window, repeats.perDay)',
+  ),
   'repeats.acceptedPerDay': {
     label: 'repeated publishes accepted',
     unit: '1/day',
-    expression:
-      '(1 - producer.windowSliding) * repeats.perDay / longest(1, ceil(broker.window / producer.repeatPeriod)) + producer.windowSliding * (producer.repeatPeriod < broker.window ? 0 : 1) * repeats.perDay',
+    expression: 'ifGiven(producer.windowSliding, producer.windowSliding ? repeats.pastSliding : repeats.pastFixed)',
     note: 'A fixed window accepts the first repeat after it ends. A sliding window restarts with each repeat, so it accepts none while they are less than a window apart.',
   },
   'repeats.droppedPerDay': {

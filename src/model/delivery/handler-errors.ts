@@ -1,6 +1,6 @@
 // Models the duplicates that retries cause when a handler fails. A "function" is a serverless consumer such as AWS
 // Lambda, and a "run" is the processing of one batch or poll.
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import {
   choice,
@@ -153,31 +153,18 @@ export const errorInputs = {
   },
 } as const satisfies Record<string, DerivedInput>;
 
-const perRetry = 'error.failuresPerDay * error.repeated';
-
-/**
- * A formula for the duplicates per day: `repeats` times the number of retries, up to what the consumers can process. If
- * one retry repeats nothing (`noneLost` is 0 msg/day), the result is 0 even if that number is unknown or unbounded.
- */
-const countRepeats = (repeats: string): string =>
-  `${perRetry} > noneLost ? atMost(${repeats} * retry.count, retry.ceiling) : ${perRetry}`;
-
-const timeAttempts = (retries: string, attempt: string): string =>
-  `(${retries} >= retry.unlimited ? retention.effective : atMost((${retries} + 1) * ${attempt}, retention.effective))`;
-
 /** The metrics of retries after a handler fails or is stopped at a deadline. */
 export const errorFigures = cite(sections.errors, {
   'retry.count': {
     label: 'retries of a failing message',
     unit: '1',
-    expression: 'given(retry.limit) * shortest(retry.limit, floor(retention.effective / lease.ofTheDead))',
+    expression: 'ifGiven(retry.limit, shortest(retry.limit, floor(retention.effective / lease.ofTheDead)))',
     note: 'The retry limit, or as many visibility timeouts as fit in the retention.',
   },
   'retry.ceiling': {
     label: 'most repeats that the consumers can process',
     unit: 'msg/day',
-    expression:
-      'either(consumer.atWork, source.partitions * either(consumer.handlersPerPartition, 1) * messagePerPartition) / consumer.meanWorkTime * secondsPerDay',
+    expression: 'either(consumer.atWork, run.onPartitions) / consumer.meanWorkTime * secondsPerDay',
     note: 'Every handler is busy with repeats all day.',
   },
   'error.failuresPerDay': {
@@ -198,22 +185,43 @@ export const errorFigures = cite(sections.errors, {
     expression: 'retry.size - oneMessage + retry.ownEffect',
     note: 'The last message of the batch fails.',
   },
+  'error.perRetry': step('repeated by one retry of each error', 'msg/day', 'error.failuresPerDay * error.repeated'),
+  'error.perRetryWorst': step(
+    'repeated by one retry of each error, worst',
+    'msg/day',
+    'workload.peakFactor * error.failuresPerDay * error.repeatedWorst',
+  ),
   'duplicates.handlerError': {
     label: 'handler error',
     unit: 'msg/day',
-    expression: countRepeats(perRetry),
+    expression: 'error.perRetry > noneLost ? atMost(error.perRetry * retry.count, retry.ceiling) : error.perRetry',
     note: 'A failing message is assumed to fail on every retry.',
   },
   'duplicates.handlerErrorWorst': {
     label: 'handler error, worst',
     unit: 'msg/day',
-    expression: countRepeats('workload.peakFactor * error.failuresPerDay * error.repeatedWorst'),
+    expression: 'error.perRetry > noneLost ? atMost(error.perRetryWorst * retry.count, retry.ceiling) : error.perRetry',
     note: 'The last message of each failing batch fails, at the peak rate.',
   },
+  'retry.lateRunTime': step(
+    'time until a late run is given up',
+    's',
+    'run.retries >= retry.unlimited ? retention.effective : atMost((run.retries + 1) * run.attemptTime, retention.effective)',
+  ),
+  'retry.attemptsTime': step(
+    'time for all attempts after an error',
+    's',
+    '(retry.count + 1) * retry.size / oneMessage * consumer.meanWorkTime',
+  ),
+  'retry.errorTime': step(
+    'time until a failing message is given up',
+    's',
+    'retry.count >= retry.unlimited ? retention.effective : atMost(retry.attemptsTime, retention.effective)',
+  ),
   'retry.delay': {
     label: 'time until the last retry on a log',
     unit: 's',
-    expression: `longest(run.blocksLog * ${timeAttempts('run.retries', 'run.attemptTime')}, error.blocksLog * ${timeAttempts('retry.count', 'retry.size / oneMessage * consumer.meanWorkTime')})`,
+    expression: 'longest(when(run.blocksLog, retry.lateRunTime), when(error.blocksLog, retry.errorTime))',
     note: 'A run that is late or fails is repeated up to the retry limit, or until its records expire.',
   },
 });

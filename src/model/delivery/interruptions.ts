@@ -1,30 +1,6 @@
 // The formulas for duplicates from rebalances and consumer crashes. `either(a, b)` is the first operand that is known.
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-
-/**
- * The formula for duplicates per day: `rate` interruptions that repeat `each` messages. It is capped by the daily
- * traffic, since only messages that have arrived can repeat, and by how many the handlers have time to process.
- */
-const countPerDay = (rate: string, each: string): string =>
-  `atMost(${rate} * ${each}, shortest(traffic.perDay, duplicates.ceiling))`;
-
-/** The fallback of `countReplaying` if the crash rate is unknown: it includes the rebalances from crashes. */
-const withoutCrashRate =
-  'consumer.rebalanceRate * (1 - consumer.gracefulShare + consumer.gracefulShare * rebalance.gracefulReplay)';
-
-/**
- * The formula for the rate of rebalances that replay messages, excluding crashes. An abrupt rebalance counts in full,
- * and a graceful one by the fraction that it replays.
- * @param abrupt the rate of rebalances without a final commit, excluding crashes
- */
-const countReplaying = (abrupt: string): string =>
-  `either(${abrupt} + (rebalance.otherRate - ${abrupt}) * rebalance.gracefulReplay, ${withoutCrashRate})`;
-
-function countCrashRepeats(onLog: string, onQueue: string): string {
-  const perDay = countPerDay('consumer.crashRate', `either(${onLog}, ${onQueue})`);
-  return `source.deliveries < 2 ? noneLost : either(${perDay}, consumer.noCrashes)`;
-}
 
 /** What a log's consumers replay when partitions change owner. */
 export const rebalances = cite(sections.rebalances, {
@@ -46,11 +22,21 @@ export const rebalances = cite(sections.rebalances, {
     expression: 'source.partitions * commit.every / commit.interval',
     note: 'Below this rate the commit interval elapses first.',
   },
+  'commit.arriving': step(
+    'messages that arrive during a commit',
+    'msg',
+    'consumer.instanceRate * consumer.acknowledgeTime',
+  ),
+  'commit.waiting': step(
+    'messages that arrive during a fetch and its commit',
+    'msg',
+    'commit.arriving / positive(1 - consumer.utilisation)',
+  ),
   'commit.fetched': {
     label: 'messages per fetch',
     unit: 'msg',
     expression:
-      'given(consumer.instanceRate) * given(consumer.acknowledgeTime) * given(consumer.utilisation) * given(commit.fetch) * shortest(commit.fetch, longest(oneMessage, consumer.instanceRate * consumer.acknowledgeTime / positive(1 - consumer.utilisation)))',
+      'ifGiven(commit.arriving, consumer.utilisation, commit.fetch, shortest(commit.fetch, longest(oneMessage, commit.waiting)))',
     note: 'The messages that arrive while the client processes and commits the previous fetch.',
   },
   'commit.ofBacklog': {
@@ -59,26 +45,48 @@ export const rebalances = cite(sections.rebalances, {
     expression: '(commit.fetch - oneMessage) / 2',
     note: 'Half of a full fetch on average, when the client commits after each fetch.',
   },
+  'commit.usualArriving': step(
+    'messages assumed to arrive during a commit',
+    'msg',
+    'workload.throughput / either(consumer.instances, 1) * either(consumer.acknowledgeTime, assumedCommitTime)',
+  ),
+  'commit.usualFetch': step(
+    'messages assumed in a fetch',
+    'msg',
+    'longest(oneMessage, commit.usualArriving / either(positive(1 - consumer.utilisation), 1))',
+  ),
   'commit.ofUsualFetch': {
     label: 'uncommitted messages while the group keeps up',
     unit: 'msg',
-    expression:
-      'given(commit.fetch) * shortest(commit.ofBacklog, longest(oneMessage, workload.throughput / either(consumer.instances, 1) * either(consumer.acknowledgeTime, assumedCommitTime) / either(positive(1 - consumer.utilisation), 1)))',
+    expression: 'ifGiven(commit.fetch, shortest(commit.ofBacklog, commit.usualFetch))',
     note: 'An estimate for an unknown load: the messages that reach an instance between two polls, and at least one.',
     isIntermediate: true,
   },
+  'commit.ofKnownFetch': step(
+    'uncommitted messages at the known load',
+    'msg',
+    'commit.arriving + consumer.utilisation * (commit.fetched - oneMessage) / 2',
+  ),
+  'commit.isBehind': step(
+    'the consumers cannot keep up',
+    '1',
+    'ifGiven(commit.ofKnownFetch, floor(capped(consumer.utilisation)))',
+  ),
   'commit.ofFetch': {
     label: 'uncommitted messages per instance',
     unit: 'msg',
-    expression:
-      'either((1 - floor(capped(consumer.utilisation))) * (consumer.instanceRate * consumer.acknowledgeTime + consumer.utilisation * (commit.fetched - oneMessage) / 2) + floor(capped(consumer.utilisation)) * commit.ofBacklog, commit.ofUsualFetch)',
+    expression: 'commit.isBehind ? commit.ofBacklog : either(commit.ofKnownFetch, commit.ofUsualFetch)',
     note: 'The mean when the client commits after each fetch. If the consumers cannot keep up, it is half of a full fetch.',
   },
+  'commit.between': step(
+    'messages between two commits',
+    'msg',
+    'shortest(workload.throughput * commit.interval, commit.counted)',
+  ),
   'rebalance.replayMean': {
     label: 'replayed by one rebalance, mean',
     unit: 'msg',
-    expression:
-      'either(commit.ofInvocation, commit.ofFetch, rebalance.movedShare * shortest(workload.throughput * commit.interval, commit.counted) / 2)',
+    expression: 'either(commit.ofInvocation, commit.ofFetch, rebalance.movedShare * commit.between / 2)',
     note: 'Messages redelivered by a rebalance without a final commit. On average it comes halfway between two commits.',
   },
   'rebalance.replayWorst': {
@@ -114,19 +122,48 @@ export const rebalances = cite(sections.rebalances, {
     note: 'Unless consumer.gracefulShare is stated, these count only in the worst case, in which no consumer stops in time.',
     isIntermediate: true,
   },
+  // An abrupt rebalance counts in full, and a graceful one by the fraction that it replays.
+  'rebalance.replayingShare': step(
+    'share of all rebalances that replay',
+    'share',
+    '1 - consumer.gracefulShare + consumer.gracefulShare * rebalance.gracefulReplay',
+  ),
+  'rebalance.statedAbrupt': step(
+    'abrupt rebalances that the profile states',
+    '1/day',
+    'when(rebalance.statesGracefulShare, rebalance.abruptRate)',
+  ),
+  'rebalance.besidesCrashes': step(
+    'replaying rebalances other than crashes',
+    '1/day',
+    'rebalance.statedAbrupt + (rebalance.otherRate - rebalance.statedAbrupt) * rebalance.gracefulReplay',
+  ),
+  'rebalance.besidesCrashesWorst': step(
+    'replaying rebalances other than crashes, worst',
+    '1/day',
+    'rebalance.abruptRate + (rebalance.otherRate - rebalance.abruptRate) * rebalance.gracefulReplay',
+  ),
+  // Without a crash rate, the rebalances that crashes cause are counted here.
+  'rebalance.replayingPerDay': step(
+    'rebalances that replay messages',
+    '1/day',
+    'either(rebalance.besidesCrashes, consumer.rebalanceRate * rebalance.replayingShare)',
+  ),
+  'rebalance.replayingPerDayWorst': step(
+    'rebalances that replay messages, worst',
+    '1/day',
+    'either(rebalance.besidesCrashesWorst, consumer.rebalanceRate * rebalance.replayingShare)',
+  ),
   'duplicates.rebalance': {
     label: 'rebalance',
     unit: 'msg/day',
-    expression: countPerDay(
-      countReplaying('rebalance.statesGracefulShare * rebalance.abruptRate'),
-      'rebalance.replayMean',
-    ),
+    expression: 'atMost(rebalance.replayingPerDay * rebalance.replayMean, duplicates.limit)',
     note: 'Messages processed but not committed when a partition is reassigned. A member that stops gracefully commits its own offsets.',
   },
   'duplicates.rebalanceWorst': {
     label: 'rebalance, worst',
     unit: 'msg/day',
-    expression: countPerDay(countReplaying('rebalance.abruptRate'), 'rebalance.replayWorst'),
+    expression: 'atMost(rebalance.replayingPerDayWorst * rebalance.replayWorst, duplicates.limit)',
     note: 'Every rebalance comes just before a commit, at the peak rate.',
   },
 });
@@ -139,11 +176,16 @@ export const crashes = cite(sections.crashes, {
     expression: 'longest(lease.ofTheDead + source.leaseCheck, lease.ofTheDead)',
     note: 'The visibility timeout without renewal, plus the time until the broker detects its expiry.',
   },
+  'crash.inHandlers': step('messages in handlers', 'msg', 'consumer.instanceRate * consumer.meanWorkTime'),
+  'crash.held': step(
+    'messages that an instance holds',
+    'msg',
+    'total(crash.inHandlers, crash.unsettled, floor(consumer.utilisation) * consumer.buffer)',
+  ),
   'crash.redelivered': {
     label: 'redelivered by one crash',
     unit: 'msg',
-    expression:
-      'given(consumer.utilisation) * shortest(consumer.buffer, total(consumer.instanceRate * consumer.meanWorkTime, crash.unsettled, floor(consumer.utilisation) * consumer.buffer))',
+    expression: 'ifGiven(consumer.utilisation, shortest(consumer.buffer, crash.held))',
     note: 'All unacknowledged messages of the instance, processed or not. During a backlog this is its whole buffer.',
   },
   'crash.redeliveredWorst': {
@@ -152,11 +194,15 @@ export const crashes = cite(sections.crashes, {
     expression: 'consumer.buffer',
     note: 'A full prefetch buffer.',
   },
+  'crash.inBatches': step(
+    'messages in open batches',
+    'msg',
+    'either(consumer.gatherers * shortest(consumer.utilisation, 1), 1) * (consumer.settledTogether - oneMessage) / 2',
+  ),
   'crash.unsettled': {
     label: 'processed messages awaiting a batch acknowledgement',
     unit: 'msg',
-    expression:
-      'either(consumer.instanceRate * consumer.acknowledgeInterval / 2, either(consumer.gatherers * shortest(consumer.utilisation, 1), 1) * (consumer.settledTogether - oneMessage) / 2)',
+    expression: 'either(consumer.instanceRate * consumer.acknowledgeInterval / 2, crash.inBatches)',
     note: 'On average, half of what one acknowledgement covers. Each busy handler has its own batch.',
   },
   'crash.running': {
@@ -167,30 +213,64 @@ export const crashes = cite(sections.crashes, {
     note: 'The rate of an instance times the processing time. If that is unknown, every handler is assumed to be busy.',
     isIntermediate: true,
   },
+  'crash.processed': step(
+    'processed but unacknowledged per instance',
+    'msg',
+    'either(consumer.unacked / 2, crash.unsettled, consumer.instanceRate * consumer.settledAfter, crash.running)',
+  ),
   'crash.duplicates': {
     label: 'duplicates per crash',
     unit: 'msg',
-    expression:
-      'crash.repeatedShare * either(consumer.unacked / 2, crash.unsettled, consumer.instanceRate * consumer.settledAfter, crash.running)',
+    expression: 'crash.repeatedShare * crash.processed',
     note: 'Messages processed but not acknowledged, or else those being processed. Messages that were only prefetched are redelivered too, but processed once.',
   },
+  'crash.peakInstanceRate': step(
+    'rate of an instance at the peak',
+    'msg/s',
+    'atMost(traffic.peakPerSecond, consumer.capacity) / consumer.instances',
+  ),
+  'crash.fullBatches': step(
+    'messages in batches that are one short of full',
+    'msg',
+    'longest(consumer.gatherers, 1) * (consumer.settledTogether - oneMessage)',
+  ),
+  'crash.unsettledWorst': step(
+    'messages awaiting an acknowledgement, worst',
+    'msg',
+    'either(crash.peakInstanceRate * consumer.acknowledgeInterval, crash.fullBatches, crash.mostRunning)',
+  ),
+  'crash.processedWorst': step(
+    'processed but unacknowledged per instance, worst',
+    'msg',
+    'either(consumer.unacked, longest(crash.unsettledWorst, crash.mostRunning * inbox.messagesPerTransaction))',
+  ),
   'crash.duplicatesWorst': {
     label: 'duplicates per crash, worst',
     unit: 'msg',
-    expression:
-      'ceil(crash.repeatedShare) * either(consumer.unacked, longest(either(given(traffic.peakPerSecond) * shortest(traffic.peakPerSecond, consumer.capacity) / consumer.instances * consumer.acknowledgeInterval, longest(consumer.gatherers, 1) * (consumer.settledTogether - oneMessage), crash.mostRunning), crash.mostRunning * inbox.messagesPerTransaction))',
+    expression: 'when(ceil(crash.repeatedShare), crash.processedWorst)',
     note: 'The crash comes just before an acknowledgement, at the peak rate. With single acknowledgements this is one transaction per handler.',
   },
+  'crash.perDay': step(
+    'repeated by crashes',
+    'msg/day',
+    'consumer.crashRate * either(rebalance.replayMean, crash.duplicates)',
+  ),
+  'crash.perDayWorst': step(
+    'repeated by crashes, worst',
+    'msg/day',
+    'consumer.crashRate * either(rebalance.replayWorst, crash.duplicatesWorst)',
+  ),
   'duplicates.consumerCrash': {
     label: 'consumer crash',
     unit: 'msg/day',
-    expression: countCrashRepeats('rebalance.replayMean', 'crash.duplicates'),
+    expression: 'source.deliveries < 2 ? noneLost : either(atMost(crash.perDay, duplicates.limit), consumer.noCrashes)',
     note: 'Messages that are not yet acknowledged or committed when a consumer crashes or is killed. With a single delivery there are none.',
   },
   'duplicates.consumerCrashWorst': {
     label: 'consumer crash, worst',
     unit: 'msg/day',
-    expression: countCrashRepeats('rebalance.replayWorst', 'crash.duplicatesWorst'),
+    expression:
+      'source.deliveries < 2 ? noneLost : either(atMost(crash.perDayWorst, duplicates.limit), consumer.noCrashes)',
     note: 'Every crash comes just before an acknowledgement or commit.',
   },
 });

@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, type DerivedInput, flag, isGuessed, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -92,11 +92,15 @@ export const lossInputs = {
 
 /** Messages whose failure outlasts the retries of their sender. No dedup design prevents this. */
 export const lossFigures = cite(sections.loss, {
+  'sender.scheduleTime': step(
+    'length of the retry schedule',
+    's',
+    'either(longest(horizons.redelivery, when(redelivery.follows, lease.waits)), horizon.producerRetry)',
+  ),
   'sender.retryTime': {
     label: 'time until the sender gives up',
     unit: 's',
-    expression:
-      'sender.drops * (source.deliveries < 2 ? noTime : either(longest(horizons.redelivery, redelivery.follows * lease.waits), horizon.producerRetry))',
+    expression: 'when(sender.drops, source.deliveries < 2 ? noTime : sender.scheduleTime)',
     note: 'From the first delivery to the last. A sender that pushes uses up its retries while the consumer is down.',
   },
   'loss.outage': {
@@ -105,11 +109,16 @@ export const lossFigures = cite(sections.loss, {
     expression: 'positive(horizons.outage - sender.retryTime) * workload.throughput',
     note: 'Messages whose last retry comes before the consumer returns.',
   },
+  'loss.stopped': step(
+    'messages whose handler fails or is stopped',
+    'msg/day',
+    'traffic.perDay * total(consumer.errorRate, when(run.isInterrupted, run.lateShare))',
+  ),
   'loss.notRetried': {
     label: 'messages lost without a retry',
     unit: 'msg/day',
     expression:
-      'sender.deliversOnce * atMost(total(consumer.crashRate * crash.inProgress, traffic.perDay * total(consumer.errorRate, run.isInterrupted * run.lateShare)), traffic.perDay)',
+      'when(sender.deliversOnce, atMost(total(consumer.crashRate * crash.inProgress, loss.stopped), traffic.perDay))',
     note: 'An upper bound: the messages in progress at a crash, and those whose handler fails or is stopped.',
   },
 });

@@ -147,7 +147,7 @@ export const oldestMessages = cite(sections.window, {
     label: 'retries and the time for a redrive',
     unit: 's',
     expression:
-      '(horizon.redelivery >= oneDay ? deadLetter.followsRetries : 0 / 0) * (floor(horizon.redelivery / oneDay) * oneDay + usualWindow)',
+      'horizon.redelivery >= oneDay ? when(deadLetter.followsRetries, floor(horizon.redelivery / oneDay) * oneDay + usualWindow) : absent',
     note: 'The whole days of the retries, and then the usual 7 d in which an operator can redrive a failed message.',
     isIntermediate: true,
   },

@@ -5,7 +5,7 @@ const relay = cite(sections.outbox, {
   'outbox.relayCapacity': {
     label: 'outbox relay capacity',
     unit: 'msg/s',
-    expression: '(outbox.publishesAlone > 0 ? 1 : either(outbox.relays, 1)) * oneMessage / outbox.publishTime',
+    expression: '(outbox.publishesAlone ? 1 : either(outbox.relays, 1)) * oneMessage / outbox.publishTime',
     note: 'Each relay publishes one event at a time. Standby relays, and relays that do not claim rows, add no capacity.',
   },
   'outbox.backlogPerHour': {
@@ -17,13 +17,13 @@ const relay = cite(sections.outbox, {
   'outbox.replayMean': {
     label: 'republished after a relay crash, mean',
     unit: 'msg',
-    expression: '(1 - outbox.exactlyOnce) * either(workload.throughput * outbox.flushInterval, outbox.repeated) / 2',
+    expression: 'unless(outbox.exactlyOnce, either(workload.throughput * outbox.flushInterval, outbox.repeated) / 2)',
     note: 'Events published since the last mark or offset flush. On average this is half a batch or interval.',
   },
   'outbox.replayWorst': {
     label: 'republished after a relay crash, worst',
     unit: 'msg',
-    expression: '(1 - outbox.exactlyOnce) * either(traffic.peakPerSecond * outbox.flushInterval, outbox.repeated)',
+    expression: 'unless(outbox.exactlyOnce, either(traffic.peakPerSecond * outbox.flushInterval, outbox.repeated))',
     note: 'The crash comes just before the mark, at the peak rate.',
   },
   'outbox.refusedSend': {
@@ -48,7 +48,7 @@ const relay = cite(sections.outbox, {
     label: 'publishes per event, worst',
     unit: '1',
     expression:
-      'outbox.unclaimed > 0 ? outbox.relays : outbox.claimsABatch - positive(outbox.claimsABatch - outbox.relays)',
+      'outbox.unclaimed ? outbox.relays : outbox.claimsABatch - positive(outbox.claimsABatch - outbox.relays)',
     note: 'Without claims every relay publishes the event. With claims, each expiry adds one relay.',
   },
   'outbox.copiedPerDay': {

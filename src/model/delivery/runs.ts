@@ -1,6 +1,6 @@
 // Estimates the duplicates from runs that exceed a timeout. A run is the work that one timeout covers: the processing
 // of one message, one batch or all records of one poll.
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { memoize } from '../inputs/memoize.ts';
 import { choice, type DerivedInput, flag, isStated, precedenceOf, type Profile, quantity } from '../inputs/profile.ts';
@@ -282,9 +282,6 @@ export const runInputs = {
   ),
 } as const satisfies Record<string, DerivedInput>;
 
-const countRepeats = (share: string, traffic: string): string =>
-  `${share} > 0 ? atMost(${share} * ${traffic} * run.started / run.size * run.retries, run.ceiling) : ${share} * traffic.perDay`;
-
 /** Runs of the handler that exceed their deadline. */
 export const runFigures = cite(sections.deadlines, {
   'run.time': {
@@ -297,38 +294,53 @@ export const runFigures = cite(sections.deadlines, {
     label: 'messages processed in a late run',
     unit: 'msg',
     expression:
-      'run.isInterrupted > 0 ? shortest(run.size, ceil(run.deadline / consumer.meanWorkTime) * oneMessage) : run.size',
+      'run.isInterrupted ? shortest(run.size, ceil(run.deadline / consumer.meanWorkTime) * oneMessage) : run.size',
     note: 'The messages that start before the handler is stopped, or all of them if only the commit fails.',
   },
   'run.attemptTime': {
     label: 'duration of a late run',
     unit: 's',
-    expression: 'run.isInterrupted > 0 ? run.deadline : run.time',
+    expression: 'run.isInterrupted ? run.deadline : run.time',
     note: 'Until the handler is stopped, or until it finishes if only the commit fails.',
   },
+  'run.onPartitions': step(
+    'messages that all partitions can process at once',
+    'msg',
+    'source.partitions * either(consumer.handlersPerPartition, 1) * messagePerPartition',
+  ),
   'run.ceiling': {
     label: 'most repeats that late runs can cause',
     unit: 'msg/day',
     expression:
-      'either(consumer.atWork, source.partitions * either(consumer.handlersPerPartition, 1) * messagePerPartition) * run.started / oneMessage / run.attemptTime * secondsPerDay',
+      'either(consumer.atWork, run.onPartitions) * run.started / oneMessage / run.attemptTime * secondsPerDay',
     note: 'Every handler repeats a late run all day.',
   },
   'run.retries': {
     label: 'repetitions of a late run',
     unit: '1',
-    expression: 'given(run.size) * either(run.keepsProgress, (run.isInterrupted > 0 ? retry.count : retry.unlimited))',
+    expression: 'ifGiven(run.size, either(run.keepsProgress, run.isInterrupted ? retry.count : retry.unlimited))',
     note: 'Each attempt is assumed to take as long as the first. A rejected commit counts towards the delivery limit, but not towards the retry limit.',
   },
+  'run.repeats': step(
+    'repeated by late runs',
+    'msg/day',
+    'run.lateShare * traffic.perDay * run.started / run.size * run.retries',
+  ),
+  'run.repeatsWorst': step(
+    'repeated by late runs, worst',
+    'msg/day',
+    'run.lateShareWorst * traffic.perDay * workload.peakFactor * run.started / run.size * run.retries',
+  ),
   'duplicates.lateRun': {
     label: 'batch or poll past its deadline',
     unit: 'msg/day',
-    expression: countRepeats('run.lateShare', 'traffic.perDay'),
+    expression: 'run.lateShare > 0 ? atMost(run.repeats, run.ceiling) : run.lateShare * traffic.perDay',
     note: 'Messages that are processed again because their run was stopped or could not commit.',
   },
   'duplicates.lateRunWorst': {
     label: 'batch or poll past its deadline, worst',
     unit: 'msg/day',
-    expression: countRepeats('run.lateShareWorst', 'traffic.perDay * workload.peakFactor'),
+    expression: 'run.lateShareWorst > 0 ? atMost(run.repeatsWorst, run.ceiling) : run.lateShareWorst * traffic.perDay',
     note: 'Every batch or poll is full, at the peak rate.',
   },
 });

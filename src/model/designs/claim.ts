@@ -98,7 +98,7 @@ export const claim: Design = {
     'A worker claims the key, applies the effect and marks the key complete. Another worker takes over an expired claim.',
   passes,
   figures: {
-    hop2Left: `longest(${expressRemainingDuplicates(passes).hop2Left}, given(claim.repeatedPerDay) * shortest(claim.repeatedPerDay, duplicates.hop2))`,
+    hop2Left: `longest(${expressRemainingDuplicates(passes).hop2Left}, atMost(claim.repeatedPerDay, duplicates.hop2))`,
   },
   tables: [claimsTable],
   guarantee: () => 'separate-store',

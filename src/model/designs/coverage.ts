@@ -1,4 +1,5 @@
 import { type DuplicateCause, duplicateCauses, listCountedDelays } from '../delivery/delays.ts';
+import { type Declarations, type FigureDeclaration, step } from '../formula/figure.ts';
 
 /** For each cause, the duplicates that a design lets through to the effect. */
 export type Coverage = Readonly<Record<DuplicateCause, Passage>>;
@@ -7,7 +8,11 @@ export type Coverage = Readonly<Record<DuplicateCause, Passage>>;
  * Which duplicates of one cause reach the effect: all, none, or those that arrive after every window in `within`, which
  * lists the metric ids of the dedup windows.
  */
-export type Passage = 'all' | 'none' | { readonly within: readonly string[] };
+export type Passage = 'all' | 'none' | { readonly within: readonly DedupWindow[] };
+
+/** The owner of each window, as it appears in the ids of the duplicates that it misses. */
+const windowOwners = { 'window.effective': 'Inbox', 'keys.window': 'Provider', 'broker.window': 'Broker' } as const;
+type DedupWindow = keyof typeof windowOwners;
 
 /** Builds the formula for the maximum delay of the duplicates that the daily count of a cause includes. */
 function expressDelay(cause: DuplicateCause): string {
@@ -15,8 +20,10 @@ function expressDelay(cause: DuplicateCause): string {
     id === 'redelivery' ? `either(redelivery.oneTimeout, ${metric})` : metric,
   );
   if (cause === 'redelivery') metrics.push('consumer.commitInterval', 'consumer.slowTime');
-  return metrics.length > 1 ? `longest(${metrics.join(', ')})` : metrics.join();
+  return `longest(${metrics.join(', ')}, noTime)`;
 }
+
+const causes = ['producerRetry', 'upstreamResend', 'outboxRelay', 'redelivery'] as const;
 
 const forEachCause = (passageOf: (cause: keyof Coverage) => Passage): Coverage => ({
   producerRetry: passageOf('producerRetry'),
@@ -30,7 +37,7 @@ export const listPassages = (coverage: Coverage): readonly Passage[] => Object.v
 /** A coverage that lets all duplicates through, except for the causes in `removed`. */
 export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCause((cause) => removed[cause] ?? 'all');
 
-export const coversWithin = (...within: readonly string[]): Coverage => forEachCause(() => ({ within }));
+export const coversWithin = (...within: readonly DedupWindow[]): Coverage => forEachCause(() => ({ within }));
 
 /** Combines two parts of a design. A duplicate is removed if either part removes it. */
 export const combineCoverage = (one: Coverage, other: Coverage): Coverage =>
@@ -72,9 +79,30 @@ function expressRemaining(cause: keyof Coverage, passing: Coverage): string {
   const passage = passing[cause];
   if (passage === 'all') return duplicateCauses[cause].count;
   if (passage === 'none') return '0';
-  const [first = '', ...others] = passage.within;
-  const window = others.length === 0 ? first : `longest(${passage.within.join(', ')})`;
-  return `(either(${expressDelay(cause)}, ${window}) <= ${window} ? 0 : 1) * ${duplicateCauses[cause].count}`;
+  return nameMissed(cause, passage.within);
+}
+
+const nameMissed = (cause: DuplicateCause, within: readonly DedupWindow[]): string =>
+  `missed.by${within.map((id) => windowOwners[id]).join('And')}.${cause}`;
+
+/** The steps that `expressRemainingDuplicates` reads for these coverages: the duplicates of a cause that come late. */
+export function declareMissed(coverages: readonly Coverage[]): Declarations {
+  const steps: Record<string, FigureDeclaration> = {};
+  for (const cause of causes) {
+    const { words, count } = duplicateCauses[cause];
+    const delay = `missed.${cause}Delay`;
+    steps[delay] = step(`longest known delay of ${words}`, 's', expressDelay(cause));
+    for (const { [cause]: passage } of coverages) {
+      if (typeof passage === 'string') continue;
+      const window = passage.within.length === 1 ? passage.within.join() : `longest(${passage.within.join(', ')})`;
+      steps[nameMissed(cause, passage.within)] = step(
+        `${words} after the window`,
+        'msg/day',
+        `unless(${delay} <= ${window}, ${count})`,
+      );
+    }
+  }
+  return steps;
 }
 
 function sum(terms: readonly string[]): string {

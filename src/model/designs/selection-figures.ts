@@ -67,7 +67,7 @@ export const selectionFigures = {
   'inbox.atRiskPerCrash': {
     label: 'messages at risk per crash',
     unit: 'msg',
-    expression: 'inbox.separateStore * crash.inProgress',
+    expression: 'when(inbox.separateStore, crash.inProgress)',
     note: 'With keys outside the transaction of the effect: the most messages that can be between their two writes.',
     source: 'the messages in progress at a crash',
   },

@@ -1,6 +1,6 @@
 import { findLaterCall } from '../delivery/effects.ts';
 import { missesOnlyTimeouts } from '../delivery/unknown-delays.ts';
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { QuantityPath } from '../inputs/index.ts';
 import { choice, type DerivedInput, flag, type Profile, quantity } from '../inputs/profile.ts';
@@ -63,11 +63,23 @@ export const uniqueKeyFigures = cite(sections.uniqueKey, {
     note: 'The size for the stated row retention, or else the growth in 30 days.',
     isIntermediate: true,
   },
+  'uniqueKey.smallBytes': step('size of a small unique key', 'B', 'shortest(inbox.small.bytes, smallUniqueKey)'),
+  'uniqueKey.slowBytes': step(
+    'size after 30 days of slow inserts',
+    'B',
+    'shortest(inbox.small.insertRate, smallUniqueKeyRate) * 30 * oneDay * uniqueKey.bytesPerRow',
+  ),
+  // On a log the rival is stored offsets, so the size of an inbox allows nothing.
+  'uniqueKey.inboxBytes': step(
+    'size of the inbox that it replaces',
+    'B',
+    'unless(source.partitions >= 0, shortest(inbox.coveringBytes, inbox.plainBytes * usualWindow / window.requested))',
+  ),
   'uniqueKey.limit': {
     label: 'unique key: largest size that is preferred to a dedup table',
     unit: 'B',
     expression:
-      'given(uniqueKey.keyBytes) * shortest(inbox.availableDisk, longest(shortest(inbox.small.bytes, smallUniqueKey), shortest(inbox.small.insertRate, smallUniqueKeyRate) * 30 * oneDay * uniqueKey.bytesPerRow, either(0 * given(source.partitions), 1) * shortest(inbox.coveringBytes, inbox.plainBytes * usualWindow / window.requested)))',
+      'ifGiven(uniqueKey.keyBytes, shortest(inbox.availableDisk, longest(uniqueKey.smallBytes, uniqueKey.slowBytes, uniqueKey.inboxBytes)))',
     note: 'The size limit, or 30 days at the insert limit, within the free disk. These limits are lower than those of a small inbox, because the keys never expire. A queue has no offsets to store, so there a larger inbox raises the limit, by at most its size for 7 d.',
     isIntermediate: true,
   },

@@ -35,14 +35,14 @@ export const warehouseFigures = cite(sections.warehouses, {
   'warehouse.monthBytes': {
     label: 'warehouse: growth of the key column in 30 days',
     unit: 'B',
-    expression: 'warehouse.storesKeys * inbox.insertsPerSecond * 30 * oneDay * uniqueKey.length',
+    expression: 'when(warehouse.storesKeys, inbox.insertsPerSecond * 30 * oneDay * uniqueKey.length)',
     note: 'Before compression, which saves little on random keys.',
   },
   'warehouse.mergeBytes': {
     label: 'warehouse: keys that one MERGE reads',
     unit: 'B',
     expression:
-      'warehouse.merges * inbox.insertsPerSecond * shortest(window.configured, inbox.rowRetention) * uniqueKey.length',
+      'when(warehouse.merges, inbox.insertsPerSecond * shortest(window.configured, inbox.rowRetention) * uniqueKey.length)',
     note: 'The keys of one window. Random keys are in every file, so only a bound on the event date prunes the scan.',
   },
 });

@@ -74,7 +74,8 @@ function listChanged(
   const changed = haveSameSheet(profile, probe)
     ? one.figures.filter((_, at) => !Object.is(one.results[at], other.results[at]))
     : [...one.figures, ...other.figures].filter(({ id }) => !Object.is(one.read(id), other.read(id)));
-  return changed.map(({ id }) => id);
+  // A step can change without an effect, because the formula that reads it takes another branch.
+  return changed.flatMap(({ id, isStep }) => (isStep ? [] : id));
 }
 
 /**

@@ -8,6 +8,7 @@ import { capacity, leases } from '../delivery/lease-figures.ts';
 import { lossFigures } from '../delivery/loss.ts';
 import { relayFigures } from '../delivery/relay-figures.ts';
 import { runFigures } from '../delivery/runs.ts';
+import { declareMissed } from '../designs/coverage.ts';
 import { declareDesign } from '../designs/design-figures.ts';
 import { allDesigns, allTables } from '../designs/index.ts';
 import { selectionFigures } from '../designs/selection-figures.ts';
@@ -64,6 +65,7 @@ export const commonFigures: Declarations = {
   ...selectionFigures,
   ...uniqueKeyFigures,
   ...warehouseFigures,
+  ...declareMissed(allDesigns.flatMap(({ passes }) => passes ?? [])),
 };
 
 const isInput = (path: string): boolean =>

@@ -127,12 +127,16 @@ export function compileSheet(
     return slotOf(name);
   };
   const figures: SheetFigure[] = [];
+  const addStepReads = (name: string): readonly string[] => {
+    const figure = figures[positions.get(name) ?? figures.length];
+    return figure?.isStep ? [name, ...figure.reads] : [name];
+  };
   const steps: Step[] = [];
   ids.forEach((id, slot) => {
     const declaration = declarations.get(id);
     if (declaration === undefined) return;
     const names = reads.get(id) ?? [];
-    const { label, unit, note, source } = declaration;
+    const { label, unit, note, source, isStep } = declaration;
     figures.push({
       id,
       label,
@@ -140,8 +144,8 @@ export function compileSheet(
       expression: printExpression(declaration),
       note,
       source,
-      // Only a scope can give two names the same id.
-      reads: declaration.scope === undefined ? names : [...new Set(names)],
+      ...(isStep && { isStep }),
+      reads: [...new Set(names.flatMap(addStepReads))],
     });
     const { compute, isAbsent } = findFormula(declaration);
     steps.push({ slot, at: names.map(link), compute, isAbsent });

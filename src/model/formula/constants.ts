@@ -3,6 +3,7 @@ import { loadConstants } from './load-constants.ts';
 import { type Constant, storeConstants } from './store-constants.ts';
 
 export const constants = {
+  absent: { value: Number.NaN, unit: '1', note: 'no value, because the formula does not apply' },
   secondsPerDay: { value: 86_400, unit: 's/day', note: 'seconds in a day' },
   oneYear: { value: 365 * 86_400, unit: 's', note: 'the time for which a table without cleanup is sized' },
   oneDay: { value: 86_400, unit: 's', note: 'a window of 24 h' },

@@ -17,7 +17,20 @@ export interface FigureDeclaration {
   readonly statedBy?: string;
   /** A step towards other metrics. `explain` shows it, but its id is not public and can change in any release. */
   readonly isIntermediate?: true;
+  /** An intermediate that only names a part of a longer formula. A plan's JSON and reports leave it out. */
+  readonly isStep?: true;
 }
+
+/** Declares a named part of a longer formula. It has no source of its own, and its label is its meaning. */
+export const step = (label: string, unit: Unit, expression: string): FigureDeclaration => ({
+  label,
+  unit,
+  expression,
+  note: 'A step of a longer formula.',
+  source: 'the formula that reads it',
+  isIntermediate: true,
+  isStep: true,
+});
 
 export const markIntermediate = (formula: FigureDeclaration): FigureDeclaration => ({
   ...formula,
@@ -41,7 +54,7 @@ export interface ScopedDeclaration extends FigureDeclaration {
 export interface Figure extends FigureDeclaration {
   readonly id: string;
   readonly value: number;
-  /** The inputs and metrics that the expression names, in order of appearance. */
+  /** The inputs and metrics that the expression names, in order of appearance. A step is followed by its own. */
   readonly reads: readonly string[];
   /** Present if the value is only a lower or upper bound, because the metrics in `without` are unknown. */
   readonly bound?: Bound;

@@ -86,6 +86,10 @@ function shortenProduct(a: Term, b: Term, value: number): Term | undefined {
 /** A plainer term with the same result, if there is one. */
 function shorten(operator: string, a: Term, b: Term, value: number): Term | undefined {
   switch (operator) {
+    case 'ifGiven':
+    case 'when':
+    case 'unless':
+      return value === b.value ? b : toTerm(value);
     case 'total':
       return Number.isNaN(a.value) ? b : Number.isNaN(b.value) ? a : apply('+', a, b);
     case 'either':
@@ -108,8 +112,6 @@ function shorten(operator: string, a: Term, b: Term, value: number): Term | unde
       if ('terms' in a && a.operator === '*' && a.terms.some((each) => isSame(each, b)))
         return a.terms[isSame(a.terms[0], b) ? 1 : 0];
       return a.value === 0 || isNeutral(b) ? a : undefined;
-    case 'given':
-      return toTerm(1);
     case 'positive':
       return a.value === value ? a : apply('max', toTerm(0), a);
     case 'capped':

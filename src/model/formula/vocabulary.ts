@@ -4,10 +4,24 @@ const relativeTolerance = 1e-9;
 const isWhole = (a: number): boolean => Math.abs(a - Math.round(a)) <= relativeTolerance * Math.abs(a);
 
 /**
+ * The conditions that formulas can write as functions. Unlike `a ? b : c`, each is absent if any argument is, so an
+ * unknown flag never counts as "no". A flag is 1, 0 or absent.
+ */
+export const conditions = {
+  /** The last argument, provided that the others are present. */
+  ifGiven: (needed: number, value: number): number => (needed !== needed ? needed : value),
+  /** `value` if the flag is 1, and zero if it is 0. */
+  when: (flag: number, value: number): number => (flag ? value : flag * value),
+  /** `value` if the flag is 0, and zero if it is 1. */
+  unless: (flag: number, value: number): number => (flag === 0 ? value : 0 * flag * value),
+} as const;
+
+/**
  * The binary functions that formulas can call. A value that is unknown or does not apply is NaN, which `a !== a` tests
- * for. Unlike arithmetic, these functions skip such a value. More than two arguments are folded from left to right.
+ * for. Unlike arithmetic and conditions, they skip such a value. More than two arguments are folded from left to right.
  */
 export const vocabulary = {
+  ...conditions,
   /** The sum of the arguments that are not NaN. */
   total: (a: number, b: number): number => (a !== a ? b : b !== b ? a : a + b),
   /** The largest argument that is not NaN. */
@@ -34,8 +48,6 @@ function lambertW(a: number): number {
 export const unaryVocabulary = {
   positive: (a: number): number => (a < 0 ? 0 : a),
   capped: (a: number): number => (a > 1 ? 1 : a),
-  /** 1 for any number but NaN. Multiplying by it makes a formula apply only where its argument does. */
-  given: (a: number): number => (a !== a ? a : 1),
   /** Turns Infinity into NaN, so that an unbounded value counts as unknown. */
   finite: (a: number): number => (a === Infinity ? Number.NaN : a),
   /** Rounds down, except that a value just below an integer through floating-point error gives that integer. */

@@ -75,6 +75,11 @@ export function findKnownFigure(id: string): FigureDeclaration | undefined {
   return undefined;
 }
 
+/** The ids that a list of metrics shows: all but those of steps. */
+export const listMetricIds = once((): readonly string[] =>
+  [...listKnownFigures()].flatMap(([id, { isStep }]) => (isStep ? [] : id)),
+);
+
 /** The metric ids that later releases keep, and that a budget may therefore name. */
 export const listPublicIds = (): readonly string[] =>
   [...listKnownFigures()].flatMap(([id, { isIntermediate }]) => (isIntermediate === true ? [] : id));

@@ -100,13 +100,14 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const unbounded: string[] = [];
   evaluation.figures.forEach((declaration, position) => {
     const value = evaluation.results[position] ?? Number.NaN;
-    if (value === Infinity && declaration.id.startsWith('duplicates.')) unbounded.push(declaration.id);
+    if (value === Infinity && declaration.id.startsWith('duplicates.') && !declaration.isStep)
+      unbounded.push(declaration.id);
     if (!Number.isFinite(value)) return;
-    const { id, label, unit, expression, note, source, reads } = declaration;
+    const { id, label, unit, expression, note, source, reads, isStep } = declaration;
     // Fields are copied by name, because spreading each declaration would take longer than evaluating all formulas.
     // `bound` and `without` are set if the value is only a bound, because some metrics behind it are unknown.
     const { bound, without } = unknownCauses.of(id, value);
-    const figure = { id, label, unit, expression, note, source, reads, value };
+    const figure = { id, label, unit, expression, note, source, reads, value, ...(isStep && { isStep }) };
     all.set(id, bound === undefined || without === undefined ? figure : { ...figure, bound, without });
   });
   const isProducer = publishesOnly(profile);

@@ -1,4 +1,4 @@
-import { cite, type FigureDeclaration } from '../formula/figure.ts';
+import { cite, type Declarations, type FigureDeclaration, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
 import { choice } from '../inputs/profile.ts';
@@ -26,20 +26,25 @@ export interface JitterFill {
   readonly at100000: string;
 }
 
-/**
- * An expression for the page fill at the table's key jitter, interpolated between measurements on a logarithmic scale.
- */
-export function expressJitterFill({ none, at200, at5000, at100000 }: JitterFill): string {
-  const jitter = 'either(table.key.jitter, 0 * oneRow)';
-  const interpolate = (low: string, high: string, from: number, to: number): string =>
-    `${low} + (${high} - ${low}) * log(${jitter} / (${from} * oneRow)) / log(${to / from})`;
-  return [
-    `${jitter} <= 10 * oneRow ? ${none}`,
-    `${jitter} <= 200 * oneRow ? ${interpolate(none, at200, 10, 200)}`,
-    `${jitter} <= 5000 * oneRow ? ${interpolate(at200, at5000, 200, 5000)}`,
-    `${jitter} <= 100000 * oneRow ? ${interpolate(at5000, at100000, 5000, 100_000)}`,
-    at100000,
-  ].join(' : ');
+/** The page fill at the table's key jitter, interpolated between measurements on a logarithmic scale. */
+export function declareJitterFill({ none, at200, at5000, at100000 }: JitterFill): Declarations {
+  const interpolate = (low: string, high: string, from: number, to: number): FigureDeclaration =>
+    step(
+      `page fill with ${from} to ${to} keys out of order`,
+      'share',
+      `${low} + (${high} - ${low}) * log(table.jitter / ${from}) / log(${to / from})`,
+    );
+  return {
+    'table.jitter': step('keys out of order', '1', 'either(table.key.jitter / oneRow, 0)'),
+    'table.fillTo200': interpolate(none, at200, 10, 200),
+    'table.fillTo5000': interpolate(at200, at5000, 200, 5000),
+    'table.fillTo100000': interpolate(at5000, at100000, 5000, 100_000),
+    'table.jitterFill': step(
+      'page fill with keys out of order',
+      'share',
+      `table.jitter <= 10 ? ${none} : table.jitter <= 200 ? table.fillTo200 : table.jitter <= 5000 ? table.fillTo5000 : table.jitter <= 100000 ? table.fillTo100000 : ${at100000}`,
+    ),
+  };
 }
 
 export const dueShareFormula = {
@@ -57,7 +62,7 @@ export const dueShareFormula = {
 export interface InsertTree {
   readonly bytesPerRow: string;
   readonly pageBytes: string;
-  /** An expression that is positive if inserts land on random pages. */
+  /** A condition that holds if inserts land on random pages. */
   readonly isRandom?: string;
 }
 
@@ -83,16 +88,26 @@ export function declarePageReads({
       expression: bytesPerRow,
       note: 'The size per row of the B-tree that each insert searches.',
     },
+    'table.writtenRows': step(
+      'rows of the partition that receives inserts',
+      'row',
+      'shortest(table.rows, table.insertsPerSecond * table.droppedPartition)',
+    ),
     'table.leafPages': {
       label: 'leaf pages of the key index',
       unit: 'page',
-      expression: `shortest(table.rows, table.insertsPerSecond * table.droppedPartition) * ${bytesPerRow} / ${pageBytes}`,
+      expression: `table.writtenRows * ${bytesPerRow} / ${pageBytes}`,
       note: 'The pages that a random key can land on. With partitions, only the current one counts.',
     },
+    'table.tailPages': step(
+      'pages at the end of the index that ordered keys touch',
+      'page',
+      `longest(1, either(table.key.streams, 1)) * onePage + either(table.key.jitter, 0 * oneRow) * ${bytesPerRow} / ${pageBytes}`,
+    ),
     'table.touchedPages': {
       label: 'leaf pages that inserts touch',
       unit: 'page',
-      expression: `${isRandom} > 0 ? table.leafPages : shortest(table.leafPages, longest(1, either(table.key.streams, 1)) * onePage + either(table.key.jitter, 0 * oneRow) * ${bytesPerRow} / ${pageBytes})`,
+      expression: `${isRandom} ? table.leafPages : shortest(table.leafPages, table.tailPages)`,
       note: 'All leaf pages for random keys, or the last page of each stream for ascending keys.',
     },
     'table.touchedBytes': {
@@ -104,7 +119,7 @@ export function declarePageReads({
     'table.hotBytes': {
       label: 'RAM for the hot index',
       unit: 'B',
-      expression: 'given(table.leafPages) * shortest(table.touchedBytes, table.maxBytes)',
+      expression: 'ifGiven(table.leafPages, shortest(table.touchedBytes, table.maxBytes))',
       note: 'The insert working set. With a stated row size, it is at most the whole table.',
     },
     'table.missShare': {
@@ -157,31 +172,33 @@ interface PostgresExpressions {
   readonly heap: (tuple: string) => string;
   /** The bytes per row of an index with ascending keys, for a tuple size. */
   readonly index: (tuple: string) => string;
-  /** The factor by which deletes bloat that index. */
-  readonly churn: string;
 }
 
 /**
  * The formulas for the size with an (int, bigint) key, to compare with a key that interleaves sequences in one column.
  */
-export const declareIntegerKeyFigures = ({
-  heap,
-  index,
-  churn,
-}: PostgresExpressions): Record<string, FigureDeclaration> =>
+export const declareIntegerKeyFigures = ({ heap, index }: PostgresExpressions): Record<string, FigureDeclaration> =>
   cite(sections.postgres, {
+    'table.integerKey.heapTuple': step(
+      'row with an integer key',
+      'B/row',
+      'align8((tupleHeaderBytes + table.postgres.integerKeyRowData) / oneByte) * oneByte + linePointerBytes',
+    ),
     'table.integerKey.heapBytesPerRow': {
       label: 'heap bytes per row with an (int, bigint) key',
       unit: 'B/row',
-      expression: heap(
-        '(align8((tupleHeaderBytes + table.postgres.integerKeyRowData) / oneByte) * oneByte + linePointerBytes)',
-      ),
+      expression: heap('table.integerKey.heapTuple'),
       note: 'The row size with a partition number and an offset as the key.',
     },
+    'table.integerKey.indexTuple': step(
+      'index entry of an integer key',
+      'B/row',
+      'indexTupleHeaderBytes + integerPairBytes + linePointerBytes',
+    ),
     'table.integerKey.indexBytesPerRow': {
       label: 'index bytes per row with an (int, bigint) key',
       unit: 'B/row',
-      expression: index('(indexTupleHeaderBytes + integerPairBytes + linePointerBytes)'),
+      expression: index('table.integerKey.indexTuple'),
       note: 'With this key, interleaved streams fill index pages to 90%.',
     },
     'table.integerKey.savedPerRow': {
@@ -191,10 +208,21 @@ export const declareIntegerKeyFigures = ({
         'table.freshHeapBytesPerRow + table.freshUniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow - table.integerKey.indexBytesPerRow',
       note: 'The saving in the heap and the unique index, before any deletes.',
     },
+    'table.integerKey.steadyHeap': step(
+      'steady heap bytes per row with an integer key',
+      'B/row',
+      'table.integerKey.heapBytesPerRow * table.heapBytesPerRow / table.freshHeapBytesPerRow',
+    ),
+    'table.integerKey.steadyIndex': step(
+      'steady index bytes per row with an integer key',
+      'B/row',
+      'table.integerKey.indexBytesPerRow * (table.deletesRows ? table.postgres.orderedBloat : 1)',
+    ),
     'table.integerKey.saved': {
       label: 'storage saved by an (int, bigint) key',
       unit: 'B',
-      expression: `table.rows * (table.heapBytesPerRow + table.uniqueIndexBytesPerRow - table.integerKey.heapBytesPerRow * table.heapBytesPerRow / table.freshHeapBytesPerRow - table.integerKey.indexBytesPerRow * (table.deletesRows > 0 ? ${churn} : 1))`,
+      expression:
+        'table.rows * (table.heapBytesPerRow + table.uniqueIndexBytesPerRow - table.integerKey.steadyHeap - table.integerKey.steadyIndex)',
       note: 'The saving over all rows in the steady state.',
     },
   });

@@ -1,5 +1,5 @@
 import type { Unit } from '../../units/index.ts';
-import type { Declarations, FigureDeclaration } from '../formula/figure.ts';
+import { type Declarations, type FigureDeclaration, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** What a table adds to the work of its database at the mean rate, over all shards. */
@@ -49,9 +49,20 @@ export function refineFormula(
   return { [name]: { ...formula, expression: refine(formula.expression), note } };
 }
 
+/** An expression as a factor of a product. */
+export const enclose = (expression: string): string => (expression.includes(' ') ? `(${expression})` : expression);
+
 /** A rate of rows or pages as a plain number. */
-export const countRows = (rate: string): string => `(${rate}) * oneSecond / oneRow`;
-export const countPages = (rate: string): string => `(${rate}) * oneSecond / onePage`;
+export const countRows = (rate: string): string => `${enclose(rate)} * oneSecond / oneRow`;
+export const countPages = (rate: string): string => `${enclose(rate)} * oneSecond / onePage`;
+
+export const pageIoFigures: Declarations = {
+  'table.pageIo': step(
+    'pages read and written per second',
+    '1',
+    `either(${countPages('table.pageReadsPerSecond + table.pageWritesPerSecond')}, 0)`,
+  ),
+};
 
 export const commitFigures = declareLoadMetric(
   'commitsPerSecond',

@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { layOutMongodb } from './mongodb-layout.ts';
 import { readLayout } from './key-order.ts';
@@ -41,20 +41,29 @@ const derived = {
 } as const satisfies Record<string, LayoutInput>;
 
 const source = sections.mongodb;
-const content = 'mongodbDocumentBytes + table.mongodb.keyData + table.mongodb.fieldData';
 const rewritten = ' * (1 + table.mongodb.rewrittenShare)';
 
 const sizeKeyIndex = (growth: string): string =>
-  `table.hasRandomKeys > 0 ? (mongodbRandomEntryBytes + table.mongodb.keyData) * mongodbRandomBlocks${growth} : (mongodbOrderedEntryBytes + table.mongodb.keyData) * mongodbBlocks`;
+  `table.hasRandomKeys ? table.mongodb.randomKeyEntry${growth} : (mongodbOrderedEntryBytes + table.mongodb.keyData) * mongodbBlocks`;
 
 const sizeSecondary = (growth: string): string =>
   `table.mongodb.orderedIndexData * mongodbBlocks + table.mongodb.randomIndexData * mongodbRandomBlocks${growth}`;
 
 const bytes = cite(source, {
+  'table.mongodb.randomKeyEntry': step(
+    'key index entry of a random key',
+    'B/row',
+    '(mongodbRandomEntryBytes + table.mongodb.keyData) * mongodbRandomBlocks',
+  ),
+  'table.mongodb.document': step(
+    'document',
+    'B/row',
+    'mongodbDocumentBytes + table.mongodb.keyData + table.mongodb.fieldData',
+  ),
   'table.freshHeapBytesPerRow': {
     label: 'bytes per document, fresh',
     unit: 'B/row',
-    expression: `${content} + shortest(${content}, mongodbWideBytes) * (mongodbBlocks - 1)`,
+    expression: 'table.mongodb.document + shortest(table.mongodb.document, mongodbWideBytes) * (mongodbBlocks - 1)',
     note: 'The size on disk with Snappy compression.',
   },
   'table.freshUniqueIndexBytesPerRow': {
@@ -97,7 +106,7 @@ const bytes = cite(source, {
   'table.cleanupIndexBytesPerRow': {
     label: 'TTL index bytes per document',
     unit: 'B/row',
-    expression: '(table.lacksTimeIndex + table.expires * table.mongodb.lacksTtlIndex) * mongodbTtlEntryBytes',
+    expression: '(table.lacksTimeIndex + when(table.expires, table.mongodb.lacksTtlIndex)) * mongodbTtlEntryBytes',
     note: 'The index on expires_at. A delete job needs it too.',
   },
 });
@@ -118,7 +127,7 @@ export const mongodb: Store = {
   model: {
     figures: {
       ...bytes,
-      ...rowBytes(['UniqueIndex', 'SecondaryIndex'], ['table.cleanupIndexBytesPerRow'], content),
+      ...rowBytes(['UniqueIndex', 'SecondaryIndex'], ['table.cleanupIndexBytesPerRow'], 'table.mongodb.document'),
     },
     derived,
   },

@@ -1,11 +1,11 @@
-import { type Declarations, markIntermediate } from '../formula/figure.ts';
-import { countPages, countRows, declareLoad, declareLoadMetric, declareOffsetLoad, type LoadModel } from './load.ts';
+import { type Declarations, markIntermediate, step } from '../formula/figure.ts';
+import { pageIoFigures, countRows, declareLoad, declareLoadMetric, declareOffsetLoad, type LoadModel } from './load.ts';
 
 /** A formula that selects the constant `mysql<name>` or `mariadb<name>`, according to the table's server. */
 const byServer = (name: string, table = 'table'): string =>
-  `(${table}.mysql.isMariadb > 0 ? mariadb${name} : mysql${name})`;
+  `(${table}.mysql.isMariadb ? mariadb${name} : mysql${name})`;
 
-export const cpuFactor = (table = 'table'): string => `(${table}.mysql.isMariadb > 0 ? 1 : mysqlCpuFactor)`;
+export const cpuFactor = (table = 'table'): string => `(${table}.mysql.isMariadb ? 1 : mysqlCpuFactor)`;
 
 const batch = 'either(table.messagesPerTransaction, 1)';
 const [inPage, offPage] = ['table.mysql.loggedInPage', 'table.mysql.loggedOffPage'];
@@ -16,7 +16,7 @@ export const innodbFigures: Declarations = {
     declareLoad(
       'undeclared bytes per row in the primary key',
       'B/row',
-      '(table.mysql.recordBytes + table.undeclaredBytesPerRow * table.mysql.pageFill <= innodbLongestRecord) * table.undeclaredBytesPerRow',
+      'when(table.mysql.recordBytes + table.undeclaredBytesPerRow * table.mysql.pageFill <= innodbLongestRecord, table.undeclaredBytesPerRow)',
       'They are in overflow pages if the record would exceed half a page.',
     ),
   ),
@@ -36,10 +36,35 @@ export const innodbFigures: Declarations = {
       'It is logged once, because page splits do not move it.',
     ),
   ),
+  'table.mysql.rowRedo': step(
+    'redo of the row',
+    'B/row',
+    `redoInsertBytes + ${offPage} + when(${offPage} > 0 * oneByte, unless(table.mysql.isMariadb, mysqlOffPageBytes)) + ${inPage}`,
+  ),
+  'table.mysql.movedRedo': step(
+    'redo of page splits and merges',
+    'B/row',
+    `${inPage} * innodbSplitCopies + when(table.deletesRows, shortest(${inPage}, innodbMergedBytes) * innodbMergeCopies)`,
+  ),
+  'table.mysql.insertRedo': step(
+    'redo of an insert',
+    'B/row',
+    'table.mysql.rowRedo + when(table.hasRandomKeys, table.mysql.movedRedo) + total(table.freshSecondaryIndexBytesPerRow, table.cleanupIndexBytesPerRow) + table.mysql.keyData',
+  ),
+  'table.mysql.deleteRedo': step(
+    'redo of a delete',
+    'B/row',
+    'when(table.deletesRows, redoDeleteBytes + 2 * table.mysql.keyData)',
+  ),
+  'table.mysql.undoLogRedo': step(
+    "redo of the transaction's undo log",
+    'B/row',
+    `unless(table.mysql.isMariadb, mysqlInsertUndoBytes / ${batch})`,
+  ),
   'table.mysql.redoPerKey': declareLoad(
     'redo per key',
     'B/row',
-    `redoInsertBytes + ${offPage} + (${offPage} > 0 * oneByte) * (1 - table.mysql.isMariadb) * mysqlOffPageBytes + ${inPage} + table.hasRandomKeys * (${inPage} * innodbSplitCopies + table.deletesRows * shortest(${inPage}, innodbMergedBytes) * innodbMergeCopies) + total(table.freshSecondaryIndexBytesPerRow, table.cleanupIndexBytesPerRow) + table.mysql.keyData + table.deletesRows * (redoDeleteBytes + 2 * table.mysql.keyData) + table.updatesPerRow * redoUpdateBytes + (1 - table.mysql.isMariadb) * mysqlInsertUndoBytes / ${batch}`,
+    'table.mysql.insertRedo + table.mysql.deleteRedo + table.updatesPerRow * redoUpdateBytes + table.mysql.undoLogRedo',
     'The row, its copies in page splits and merges, its index entries, and the key in each undo record. MySQL adds an undo log per transaction.',
   ),
   'table.walPerSecond': declareLoad(
@@ -57,7 +82,7 @@ export const innodbFigures: Declarations = {
   'table.mysql.changedBytes': declareLoad(
     'size of the pages that keys change',
     'B',
-    'table.hotBytes * (1 + table.hasRandomKeys * either(table.mysql.otherIndexBytesPerRow, 0 * oneByte) / (table.mysql.pageBytesPerRow + table.mysql.addedInPage))',
+    'table.hotBytes * (1 + when(table.hasRandomKeys, either(table.mysql.otherIndexBytesPerRow, 0 * oneByte)) / (table.mysql.pageBytesPerRow + table.mysql.addedInPage))',
     'The hot index and any other random indexes. With partitions, those of the current one at its largest.',
   ),
 };
@@ -72,10 +97,16 @@ const byCache: Declarations = {
     'either(table.walLimit, table.shards * redoPerVcpu * shortest(32, longest(2, table.cacheBytes / bufferPoolPerVcpu)))',
     'inbox.maxWalSize, or else the default of RDS for MySQL 8.4 on an instance with this cache. Over all shards.',
   ),
+  'table.mysql.keysInRedo': step(
+    'keys that the redo log holds',
+    'row',
+    `${byServer('RedoShare')} * table.mysql.redoCapacity / (table.mysql.redoPerKey + redoEffectBytes + table.mysql.commitRedo)`,
+  ),
+  'table.mysql.commitRedo': step('redo of the commit per key', 'B/row', `${byServer('CommitBytes')} / ${batch}`),
   'table.mysql.changesPerFlush': declareLoad(
     'further changes of a page before it is flushed',
     '1',
-    `${byServer('RedoShare')} * table.mysql.redoCapacity / (table.mysql.redoPerKey + redoEffectBytes + ${byServer('CommitBytes')} / ${batch}) * table.mysql.changedPages * innodbPageBytes / table.mysql.changedBytes`,
+    'table.mysql.keysInRedo * table.mysql.changedPages * innodbPageBytes / table.mysql.changedBytes',
     'A page is flushed when its oldest change is the oldest in the redo log. Each key is counted with one effect.',
   ),
   'table.mysql.cleanShare': declareLoad(
@@ -84,19 +115,40 @@ const byCache: Declarations = {
     `longest(1 / (1 + table.mysql.changesPerFlush), 1 - ${byServer('DirtyShare')} * ${cache} / table.mysql.changedBytes)`,
     'A change to a dirty page adds no write. The redo capacity and the cache each limit the dirty pages.',
   ),
+  'table.mysql.cleanupReads': step(
+    'pages that cleanup reads per key',
+    'page/row',
+    `when(table.deletesRows, table.maxBytes > ${cache}, table.bytesPerRow / innodbPageBytes)`,
+  ),
   ...declareLoadMetric(
     'pageReadsPerSecond',
-    `table.insertsPerSecond * (table.mysql.changedPages * positive(1 - ${cache} / table.mysql.changedBytes) + table.deletesRows * (table.maxBytes > ${cache}) * table.bytesPerRow / innodbPageBytes)`,
+    `table.insertsPerSecond * (table.mysql.changedPages * positive(1 - ${cache} / table.mysql.changedBytes) + table.mysql.cleanupReads)`,
     'The cache misses of inserts and deletes. Cleanup also reads the oldest pages of a table that exceeds the cache.',
+  ),
+  'table.mysql.appendedPages': step(
+    'undo, ordered and overflow pages per key',
+    'page/row',
+    '(table.mysql.redoPerKey + table.mysql.offPageBytesPerRow - table.mysql.offPageData) / innodbPageBytes',
+  ),
+  'table.mysql.deletedPages': step(
+    'ordered and overflow pages that a delete changes',
+    'page/row',
+    `shortest((unless(table.hasRandomKeys, table.bytesPerRow) + ${offPage}) / innodbPageBytes, pagePerRow)`,
   ),
   ...declareLoadMetric(
     'pageWritesPerSecond',
-    `table.insertsPerSecond * (table.mysql.changedPages * table.mysql.cleanShare + (table.mysql.redoPerKey + table.mysql.offPageBytesPerRow - table.mysql.offPageData) / innodbPageBytes + table.deletesRows * shortest(((1 - table.hasRandomKeys) * table.bytesPerRow + ${offPage}) / innodbPageBytes, pagePerRow))`,
+    'table.insertsPerSecond * (table.mysql.changedPages * table.mysql.cleanShare + table.mysql.appendedPages + when(table.deletesRows, table.mysql.deletedPages))',
     'Before the doublewrite buffer. Undo logs and ordered indexes add about as many bytes as the redo log. Deletes change ordered and overflow pages again.',
+  ),
+  ...pageIoFigures,
+  'table.mysql.statementCpu': step(
+    'CPU units of the statements',
+    '1',
+    `${countRows('table.insertsPerSecond')} * (innodbInsertCpuUnits + when(table.deletesRows, innodbDeleteCpuUnits) + table.updatesPerRow * innodbUpdateCpuUnits)`,
   ),
   ...declareLoadMetric(
     'cpuUnitsPerSecond',
-    `${cpuFactor()} * (${countRows('table.insertsPerSecond')} * (innodbInsertCpuUnits + table.deletesRows * innodbDeleteCpuUnits + table.updatesPerRow * innodbUpdateCpuUnits) + either(${countPages('table.pageReadsPerSecond + table.pageWritesPerSecond')}, 0) * innodbPageCpuUnits) + table.commitsPerSecond * innodbCommitCpuUnits`,
+    `${cpuFactor()} * (table.mysql.statementCpu + table.pageIo * innodbPageCpuUnits) + table.commitsPerSecond * innodbCommitCpuUnits`,
     'One unit is the server CPU time of a default pgbench transaction on PostgreSQL. Prepared statements are assumed.',
   ),
 };

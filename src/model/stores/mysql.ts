@@ -1,6 +1,6 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { text } from '../inputs/profile.ts';
-import { expressJitterFill, declarePageReads } from './key-order.ts';
+import { declareJitterFill, declarePageReads } from './key-order.ts';
 import { commitFigures } from './load.ts';
 import { layOutMysql } from './mysql-layout.ts';
 import { innodbFigures, innodbLoad, innodbOffsets } from './mysql-load.ts';
@@ -68,22 +68,34 @@ const withReserve = (fill: string): string => `${fill} * innodbReserved / table.
 
 /** Bytes per row in the half-empty last extent of an index with this many bytes per row in its pages. */
 const unusedExtent = (inPages: string): string =>
-  `(table.sizedRows * ${inPages} > innodbExtentBytes / 2 ? innodbExtentBytes / 2 / table.sizedRows : 0 * oneByte)`;
-
-const withExtent = (inPages: string): string => `${inPages} + ${unusedExtent(inPages)}`;
+  `table.sizedRows * ${inPages} > innodbExtentBytes / 2 ? innodbExtentBytes / 2 / table.sizedRows : 0 * oneByte`;
 
 const bytes = cite(layout, {
+  ...declareJitterFill({
+    none: 'innodbFillAscending',
+    at200: 'table.mysql.fillAt200',
+    at5000: 'table.mysql.fillAt5000',
+    at100000: 'table.mysql.randomFill',
+  }),
   'table.mysql.reserved': {
     label: 'allocated ÷ used pages with unordered keys',
     unit: '1',
-    expression: 'table.mysql.isMariadb > 0 ? innodbReserved : 1 / (1 - innodbSegmentReserve)',
+    expression: 'table.mysql.isMariadb ? innodbReserved : 1 / (1 - innodbSegmentReserve)',
     note: 'InnoDB keeps free pages in each index for page splits.',
     source: 'measured on MySQL 9.6 and MariaDB 10.11',
   },
+  'table.mysql.randomFill': step('page fill with random keys', 'share', 'innodbFillRandom / table.mysql.reserved'),
+  'table.mysql.fillAt200': step('page fill with 200 keys out of order', 'share', withReserve('0.52')),
+  'table.mysql.fillAt5000': step('page fill with 5,000 keys out of order', 'share', withReserve('0.69')),
+  'table.mysql.streamFill': step(
+    'page fill with ordered streams',
+    'share',
+    `table.key.streams > 2 ? ${withReserve('innodbFillInterleaved')} : innodbFillAscending`,
+  ),
   'table.mysql.pageFill': {
     label: 'page fill of the primary key',
     unit: 'share',
-    expression: `table.hasRandomKeys > 0 ? innodbFillRandom / table.mysql.reserved : shortest(either(table.key.streams, 1) > 2 ? ${withReserve('innodbFillInterleaved')} : innodbFillAscending, ${expressJitterFill({ none: 'innodbFillAscending', at200: withReserve('0.52'), at5000: withReserve('0.69'), at100000: 'innodbFillRandom / table.mysql.reserved' })})`,
+    expression: 'table.hasRandomKeys ? table.mysql.randomFill : shortest(table.mysql.streamFill, table.jitterFill)',
     note: 'Depends on key order. Interleaved streams add little, because InnoDB splits a page at the insert point. Reserved pages count as empty.',
     source: 'measured on MariaDB 10.11 and MySQL 9.6 with random, ascending, interleaved and out-of-order keys',
   },
@@ -132,10 +144,21 @@ const bytes = cite(layout, {
     expression: `(table.mysql.otherIndexes * (innodbRecordBytes + table.mysql.keyData) + table.mysql.otherIndexData) / innodbFillRandom * table.mysql.reserved * (${page})`,
     note: 'Each entry repeats the primary key; their keys are assumed to be random.',
   },
+  'table.mysql.timestampExtent': step(
+    'unused extent of the timestamp indexes',
+    'B/row',
+    unusedExtent('table.mysql.timestampIndexBytesPerRow'),
+  ),
+  'table.mysql.otherExtent': step(
+    'unused extent of the other indexes',
+    'B/row',
+    unusedExtent('table.mysql.otherIndexBytesPerRow'),
+  ),
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes, before deletes',
     unit: 'B/row',
-    expression: `${withExtent('table.mysql.timestampIndexBytesPerRow')} + ${withExtent('table.mysql.otherIndexBytesPerRow')}`,
+    expression:
+      'table.mysql.timestampIndexBytesPerRow + table.mysql.timestampExtent + table.mysql.otherIndexBytesPerRow + table.mysql.otherExtent',
     note: 'The entries of all secondary indexes, with half an extent each for the ordered and the random ones.',
   },
   'table.mysql.cleanupPageBytesPerRow': {
@@ -144,10 +167,15 @@ const bytes = cite(layout, {
     expression: `(innodbRecordBytes + table.mysql.cleanupIndexData + table.mysql.keyData) / innodbFillSecondary * (${page})`,
     note: 'Each entry repeats the primary key.',
   },
+  'table.mysql.cleanupExtent': step(
+    'unused extent of the cleanup index',
+    'B/row',
+    unusedExtent('table.mysql.cleanupPageBytesPerRow'),
+  ),
   'table.mysql.churn': {
     label: 'growth factor from deletes',
     unit: '1',
-    expression: 'table.deletesRows > 0 ? innodbChurn : 1',
+    expression: 'table.deletesRows ? innodbChurn : 1',
     note: 'InnoDB merges pages that deletes left half empty.',
     source: 'measured on MariaDB 10.11: 1.04 to 1.05',
   },
@@ -157,6 +185,16 @@ const bytes = cite(layout, {
     expression: 'table.freshHeapBytesPerRow * table.mysql.churn',
     note: 'Includes the free space that deletes leave in pages.',
   },
+  'table.mysql.primaryTree': step(
+    'primary key per row, without overflow pages',
+    'B/row',
+    'table.heapBytesPerRow + (table.mysql.addedInPage - table.mysql.offPageBytesPerRow) * table.mysql.churn',
+  ),
+  'table.mysql.searchedTree': step(
+    'index that an insert searches, per row',
+    'B/row',
+    'unless(table.hasRandomKeys, table.mysql.otherIndexes) > 0 ? table.mysql.otherIndexBytesPerRow * table.mysql.churn : table.mysql.primaryTree',
+  ),
   'table.secondaryIndexBytesPerRow': {
     label: 'bytes per row: secondary indexes',
     unit: 'B/row',
@@ -168,13 +206,12 @@ const bytes = cite(layout, {
 const model: SizeModel = {
   figures: {
     ...bytes,
-    ...cleanupIndex(`(${withExtent('table.mysql.cleanupPageBytesPerRow')}) * table.mysql.churn`),
+    ...cleanupIndex('(table.mysql.cleanupPageBytesPerRow + table.mysql.cleanupExtent) * table.mysql.churn'),
     ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
     // With an ascending primary key, such as an auto-increment id, the random secondary indexes are what must be cached.
     ...declarePageReads({
-      isRandom: 'total(table.hasRandomKeys, table.mysql.otherIndexes)',
-      bytesPerRow:
-        '((1 - table.hasRandomKeys) * either(table.mysql.otherIndexes, 0) > 0 ? table.mysql.otherIndexBytesPerRow * table.mysql.churn : table.heapBytesPerRow + (table.mysql.addedInPage - table.mysql.offPageBytesPerRow) * table.mysql.churn)',
+      isRandom: 'total(table.hasRandomKeys, table.mysql.otherIndexes) > 0',
+      bytesPerRow: 'table.mysql.searchedTree',
       pageBytes: 'innodbPageBytes',
     }),
     ...commitFigures,

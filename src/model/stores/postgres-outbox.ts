@@ -1,6 +1,6 @@
-import { cite, markIntermediate } from '../formula/figure.ts';
+import { cite, markIntermediate, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import { countPages, countRows, declareLoad, declareLoadMetric, refineFormula } from './load.ts';
+import { countRows, declareLoad, declareLoadMetric, refineFormula } from './load.ts';
 import { checkpointFigures, postgresLoad } from './postgres-load.ts';
 
 const appended = 'table.postgres.sequentialPages';
@@ -23,20 +23,25 @@ export const postgresOutbox = cite(sections.outbox, {
   'table.deadEntries': {
     label: 'dead entries per <table> index',
     unit: 'row',
-    expression: `((1 - table.heapOnlyUpdates) * table.updatesPerSecond + table.deletesPerSecond) * total(${openFor}, table.vacuumDelay)`,
+    expression: `(unless(table.heapOnlyUpdates, table.updatesPerSecond) + table.deletesPerSecond) * total(${openFor}, table.vacuumDelay)`,
     note: 'Deletes and non-HOT updates leave a dead entry in every index, including the primary key.',
   },
+  'table.postgres.vacuumEvents': step(
+    'events whose dead rows start an index vacuum',
+    'row',
+    'table.rows * longest(table.vacuumLag, indexVacuumShare) / longest(1, table.updatesPerRow + table.deletesRows)',
+  ),
   'table.postgres.vacuumKeys': declareLoad(
     'events between two index vacuums',
     'row',
-    'given(table.rows) * longest(table.rows * longest(table.vacuumLag, indexVacuumShare) / longest(1, table.updatesPerRow + table.deletesRows), table.insertsPerSecond * vacuumNaptime, oneRow)',
+    'ifGiven(table.rows, longest(table.postgres.vacuumEvents, table.insertsPerSecond * vacuumNaptime, oneRow))',
     'Each update and each delete leaves a dead row.',
   ),
   'table.postgres.versionBytes': markIntermediate(
     declareLoad(
       'row version that an update writes',
       'B/row',
-      'table.postgres.toastChunks > 0 ? toastedEventBytes : table.postgres.heapTuple + table.undeclaredBytesPerRow',
+      'table.postgres.toastChunks > 0 ? toastedEventBytes : table.postgres.wholeTuple',
       'A payload in TOAST storage is not written again.',
     ),
   ),
@@ -44,14 +49,19 @@ export const postgresOutbox = cite(sections.outbox, {
     checkpointFigures,
     'table.postgres.revisitedPages',
     (usual) =>
-      `table.deletesAtOnce > 0 ? capped(vacuumNaptime / 2 / table.checkpointInterval) * ${appended} : ${usual}`,
+      `table.deletesAtOnce ? capped(vacuumNaptime / 2 / table.checkpointInterval) * ${appended} : ${usual}`,
     'A row that is deleted on publishing is logged again only if a checkpoint comes before its vacuum.',
+  ),
+  'table.postgres.markWal': step(
+    'WAL of one update',
+    'B/row',
+    'table.heapOnlyUpdates ? walPositionBytes : walUpdateBytes + table.postgres.versionBytes + table.postgres.keyData',
   ),
   'table.walPerMessage': {
     label: 'WAL per event',
     unit: 'B/row',
     expression:
-      'table.walPerRow - walConflictBytes + table.relayPolls * walLockBytes + table.updatesPerRow * (table.heapOnlyUpdates > 0 ? walPositionBytes : walUpdateBytes + table.postgres.versionBytes + table.postgres.keyData)',
+      'table.walPerRow - walConflictBytes + when(table.relayPolls, walLockBytes) + table.updatesPerRow * table.postgres.markWal',
     note: 'The insert, row lock, updates and delete, with their page images. A non-HOT update logs the row again.',
     source: sections.wal,
   },
@@ -66,25 +76,44 @@ export const postgresOutbox = cite(sections.outbox, {
   'table.slot.walPerSecond': {
     label: 'WAL rate behind the replication slot',
     unit: 'B/s',
-    expression: 'outbox.slotted * total(table.walPerSecond, outbox.databaseWal)',
+    expression: 'when(outbox.slotted, total(table.walPerSecond, outbox.databaseWal))',
     note: 'A slot retains the WAL of the whole database, not only of the outbox.',
   },
   ...refineFormula(
     postgresLoad.byCache,
     'table.pageReadsPerSecond',
-    (usual) => `(1 - table.deletesAtOnce) * ${usual}`,
+    (usual) => `unless(table.deletesAtOnce, ${usual})`,
     'The key index and cleanup. Rows that are deleted on publishing never leave the cache.',
+  ),
+  'table.postgres.versionWrites': step(
+    'pages of row versions written',
+    'page/s',
+    'table.updatesPerSecond * table.postgres.versionBytes / heapPageBytes',
+  ),
+  'table.postgres.reusedPages': step(
+    'pages reused before a checkpoint',
+    'page/s',
+    `when(table.deletesAtOnce, table.insertsPerSecond * positive(1 - vacuumNaptime / table.checkpointInterval) * ${appended})`,
   ),
   ...refineFormula(
     postgresLoad.byCache,
     'table.pageWritesPerSecond',
-    (usual) =>
-      `${usual} + table.updatesPerSecond * table.postgres.versionBytes / heapPageBytes - table.deletesAtOnce * table.insertsPerSecond * positive(1 - vacuumNaptime / table.checkpointInterval) * ${appended}`,
+    (usual) => `${usual} + table.postgres.versionWrites - table.postgres.reusedPages`,
     'Each update appends a row version. Rows that are deleted on publishing reuse their pages after each vacuum.',
+  ),
+  'table.postgres.writeCpu': step(
+    'CPU units of the writes',
+    '1',
+    `${countRows('table.insertsPerSecond + table.updatesPerSecond + when(table.deletesAtOnce, table.deletesPerSecond)')} * eventWriteCpuUnits`,
+  ),
+  'table.postgres.toastCpu': step(
+    'CPU units of TOAST chunks',
+    '1',
+    `${countRows('table.insertsPerSecond')} * table.postgres.toastChunks * chunkCpuUnits`,
   ),
   ...declareLoadMetric(
     'cpuUnitsPerSecond',
-    `${countRows('table.insertsPerSecond + table.updatesPerSecond + table.deletesAtOnce * table.deletesPerSecond')} * eventWriteCpuUnits + ${countRows('table.insertsPerSecond')} * table.postgres.toastChunks * chunkCpuUnits + table.pollsPerSecond * (1 + table.leasesRows) * transactionCpuUnits + either(${countPages('table.pageReadsPerSecond + table.pageWritesPerSecond')}, 0) * pageCpuUnits`,
+    'table.postgres.writeCpu + table.postgres.toastCpu + table.pollsPerSecond * (1 + table.leasesRows) * transactionCpuUnits + table.pageIo * pageCpuUnits',
     'The statements of the producer and the relay, the polls, and cleanup. One unit is a default pgbench transaction.',
   ),
 });

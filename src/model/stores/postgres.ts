@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { listKeyColumns, listValueColumns } from '../schema/layout.ts';
 import {
@@ -6,7 +6,7 @@ import {
   declareIntegerKeyFigures,
   integerPair,
   isIntegerPair,
-  expressJitterFill,
+  declareJitterFill,
   declarePageReads,
 } from './key-order.ts';
 import { commitFigures, declareOffsetLoad } from './load.ts';
@@ -85,33 +85,22 @@ const layoutInputs = {
 const expressHeapBytes = (tuple: string): string =>
   `${tuple} > toastThreshold ? ${tuple} * toastOverhead : heapPageBytes / (floor(heapPageUsable / ${tuple} / rowPerPage) * rowPerPage)`;
 
-/** An expression for the B-tree bytes per row, including inner pages. `fill` is the fraction of a leaf page in use. */
-const expressBTreeBytes = (tuple: string, fill: string): string =>
-  `${tuple} / ${fill} * (heapPageBytes / indexPageUsable) * (1 + 1 / longest(1, floor(innerFill * indexPageUsable / ${tuple} / rowPerPage)))`;
-
-/** The bytes per row of a fresh table, which means one without any deletes or bloat. */
-const freshRowBytes = 'table.growthPerSecond / table.insertsPerSecond';
-
-/**
- * The bytes that each row of a peak or backlog adds. Such a row gets only part of the average bloat, because most bloat
- * of a small table is a fixed amount, caused by the vacuum threshold and the intervals between maintenance runs.
- */
-const addedRowBytes = `${freshRowBytes} + (table.bytesPerRow - ${freshRowBytes}) * capped(longest(table.vacuumLag, 0.2) / (table.dueShare + table.postgres.deadShare))`;
-
-/**
- * The factors by which deletes bloat an index with random and with ascending keys, fitted to measurements. They grow
- * with the fractions of rows that are expired but not deleted (`dueShare`), and deleted but not vacuumed (`deadShare`).
- */
-const randomKeyBloat = '(randomChurnBase + randomChurnSlope * (table.dueShare + table.postgres.deadShare))';
-const ascendingKeyBloat = '(1 + ascendingChurnSlope * (table.dueShare + table.postgres.deadShare))';
+/** The entries in an inner page of a B-tree, which has one such page for that many leaves. */
+const countFanOut = (tuple: string): string =>
+  `longest(1, floor(innerFill * indexPageUsable / ${tuple} / rowPerPage))`;
 
 /** The formulas for dead rows, which remain until a vacuum runs and every transaction that could see them has ended. */
 const deadRowFormulas = cite(sections.postgres, {
+  'table.postgres.vacuumTrigger': step(
+    'dead rows that start autovacuum',
+    'row',
+    'when(table.deletesRows, table.retention.vacuumThreshold + table.vacuumLag * table.sizedRows)',
+  ),
   'table.postgres.deadUntilVacuum': {
     label: 'dead rows before a vacuum',
     unit: 'row',
     expression:
-      'table.waitsForVacuum > 0 ? longest(table.deletesRows * (table.retention.vacuumThreshold + table.vacuumLag * table.sizedRows), table.deletesPerSecond * vacuumNaptime) : 0 * table.sizedRows',
+      'table.waitsForVacuum ? longest(table.postgres.vacuumTrigger, table.deletesPerSecond * vacuumNaptime) : 0 * table.sizedRows',
     note: 'Autovacuum checks once per minute and starts when dead rows exceed the threshold plus the scale factor.',
   },
   'table.postgres.deadShare': {
@@ -120,10 +109,36 @@ const deadRowFormulas = cite(sections.postgres, {
     expression: 'table.postgres.deadUntilVacuum / table.sizedRows',
     note: 'Exceeds the scale factor if the window is only a few minutes long.',
   },
+  'table.postgres.churnShare': step(
+    'expired and dead rows per live row',
+    'share',
+    'table.dueShare + table.postgres.deadShare',
+  ),
+  'table.postgres.randomBloat': step(
+    'bloat factor of an index of random keys',
+    '1',
+    'randomChurnBase + randomChurnSlope * table.postgres.churnShare',
+  ),
+  'table.postgres.orderedBloat': step(
+    'bloat factor of an index of ordered keys',
+    '1',
+    '1 + ascendingChurnSlope * table.postgres.churnShare',
+  ),
+  'table.postgres.newRow': step('size of a new row', 'B/row', 'table.growthPerSecond / table.insertsPerSecond'),
+  'table.postgres.peakBloat': step(
+    'share of the usual bloat that a peak adds',
+    'share',
+    'capped(longest(table.vacuumLag, 0.2) / table.postgres.churnShare)',
+  ),
+  'table.postgres.peakRow': step(
+    'size of a row that a peak adds',
+    'B/row',
+    'table.postgres.newRow + (table.bytesPerRow - table.postgres.newRow) * table.postgres.peakBloat',
+  ),
   'table.maxBytes': {
     label: 'peak <table> size',
     unit: 'B',
-    expression: `total(table.peakBytes, (table.maxRows - table.peakRows) * (${addedRowBytes})) * table.spaceFactor`,
+    expression: 'total(table.peakBytes, (table.maxRows - table.peakRows) * table.postgres.peakRow) * table.spaceFactor',
     note: 'The storage that the table needs at the peak rate and with a backlog. Those rows bloat by no more than the scale factor or its default of 20%, whichever is larger.',
   },
   'table.deadRows': {
@@ -137,6 +152,7 @@ const deadRowFormulas = cite(sections.postgres, {
 /** The size formulas. A "stream" is one of several ascending key sequences that are interleaved in the same index. */
 const sizeFormulas = cite(sections.postgres, {
   ...deadRowFormulas,
+  ...declareJitterFill({ none: 'fillAscending', at200: '0.54', at5000: '0.73', at100000: 'fillRandom' }),
   'table.postgres.heapTuple': {
     label: 'heap tuple',
     unit: 'B/row',
@@ -149,24 +165,29 @@ const sizeFormulas = cite(sections.postgres, {
     expression: expressHeapBytes('table.postgres.heapTuple'),
     note: 'The page size divided by the whole rows that fit. Rows above 2 kB use TOAST storage.',
   },
+  'table.postgres.streams': step('streams of ordered keys', '1', 'longest(1, either(table.key.streams, 1))'),
+  'table.postgres.splitFill': step(
+    'page fill if streams split pages in the middle',
+    'share',
+    'table.postgres.streams * (fillAscending * fillSplit) / ((table.postgres.streams - 1) * fillAscending + fillSplit)',
+  ),
   'table.postgres.interleavedFill': {
     label: 'leaf density with interleaved streams',
     unit: 'share',
-    expression:
-      'table.postgres.keepsStreamsApart > 0 ? fillAscending : longest(1, either(table.key.streams, 1)) * (fillAscending * fillSplit) / ((longest(1, either(table.key.streams, 1)) - 1) * fillAscending + fillSplit)',
+    expression: 'table.postgres.keepsStreamsApart ? fillAscending : table.postgres.splitFill',
     note: 'The last stream fills its pages to 90%. The others split pages in the middle and leave them half full.',
   },
   'table.postgres.jitterFill': {
     label: 'leaf density with jitter',
     unit: 'share',
-    expression: expressJitterFill({ none: 'fillAscending', at200: '0.54', at5000: '0.73', at100000: 'fillRandom' }),
+    expression: 'table.jitterFill',
     note: 'Keys that arrive a page or more out of order split pages in the middle.',
   },
   'table.postgres.leafFill': {
     label: 'leaf density of the unique index',
     unit: 'share',
     expression:
-      'table.hasRandomKeys > 0 ? fillRandom : shortest(table.postgres.interleavedFill, table.postgres.jitterFill)',
+      'table.hasRandomKeys ? fillRandom : shortest(table.postgres.interleavedFill, table.postgres.jitterFill)',
     note: 'How full the leaf pages are before any deletes. It depends on the key order.',
   },
   'table.postgres.indexTuple': {
@@ -175,30 +196,70 @@ const sizeFormulas = cite(sections.postgres, {
     expression: 'align8((indexTupleHeaderBytes + table.postgres.keyData) / oneByte) * oneByte + linePointerBytes',
     note: 'The header, key columns and line pointer of an index entry.',
   },
+  'table.postgres.keyLeafBytes': step(
+    'leaf pages of the key index per row',
+    'B/row',
+    'table.postgres.indexTuple / table.postgres.leafFill * (heapPageBytes / indexPageUsable)',
+  ),
+  'table.postgres.keyFanOut': step(
+    'entries in an inner page of the key index',
+    '1',
+    countFanOut('table.postgres.indexTuple'),
+  ),
   'table.freshUniqueIndexBytesPerRow': {
     label: 'unique index bytes per row, fresh',
     unit: 'B/row',
-    expression: `table.postgres.uniqueIndexes * ${expressBTreeBytes('table.postgres.indexTuple', 'table.postgres.leafFill')}`,
+    expression: 'when(table.postgres.uniqueIndexes, table.postgres.keyLeafBytes * (1 + 1 / table.postgres.keyFanOut))',
     note: 'Includes free space and inner pages.',
   },
+  'table.postgres.sameTime': step(
+    'rows that share a timestamp and its index entry',
+    '1',
+    'table.ownCommits > 0 ? 1 : atMost(table.messagesPerTransaction, 200)',
+  ),
+  'table.postgres.postingList': step(
+    'index entry of those rows',
+    'B/row',
+    'align8((indexTupleHeaderBytes + timeBytes + table.postgres.sameTime * tupleIdBytes) / oneByte) * oneByte + linePointerBytes',
+  ),
   'table.postgres.timestampTuple': {
     label: 'timestamp index tuple',
     unit: 'B/row',
     expression:
-      '(table.ownCommits > 0 ? 1 : table.messagesPerTransaction) > 1 ? (align8((indexTupleHeaderBytes + timeBytes + shortest(table.messagesPerTransaction, 200) * tupleIdBytes) / oneByte) * oneByte + linePointerBytes) / shortest(table.messagesPerTransaction, 200) : indexTupleHeaderBytes + timeBytes + linePointerBytes',
+      'table.postgres.sameTime > 1 ? table.postgres.postingList / table.postgres.sameTime : indexTupleHeaderBytes + timeBytes + linePointerBytes',
     note: 'Up to about 200 rows of one transaction share an entry, because their received_at is equal. Rows that commit on their own do not.',
   },
+  'table.postgres.timeFanOut': step(
+    'entries in an inner page of a timestamp index',
+    '1',
+    countFanOut('table.postgres.timestampTuple'),
+  ),
+  'table.postgres.timeIndex': step(
+    'one timestamp index per row',
+    'B/row',
+    'table.postgres.timestampTuple / fillAscending * (heapPageBytes / indexPageUsable) * (1 + 1 / table.postgres.timeFanOut)',
+  ),
+  'table.postgres.orderedIndexes': step(
+    'other ordered indexes per row',
+    'B/row',
+    'table.postgres.orderedIndexTuples / fillAscending * (heapPageBytes / indexPageUsable)',
+  ),
   'table.postgres.timestampIndexBytesPerRow': {
     label: 'timestamp index bytes per row, fresh',
     unit: 'B/row',
-    expression: `table.postgres.timestampIndexes * ${expressBTreeBytes('table.postgres.timestampTuple', 'fillAscending')} + table.postgres.orderedIndexTuples / fillAscending * (heapPageBytes / indexPageUsable)`,
+    expression: 'table.postgres.timestampIndexes * table.postgres.timeIndex + table.postgres.orderedIndexes',
     note: 'Timestamps and surrogate keys ascend, so pages are filled to 90%.',
   },
+  'table.postgres.otherFanOut': step(
+    'entries in an inner page of a random index',
+    '1',
+    'longest(1, floor(innerFill * indexPageUsable * table.postgres.otherIndexes / table.postgres.otherIndexTuples / rowPerPage))',
+  ),
   'table.postgres.otherIndexBytesPerRow': {
     label: 'other index bytes per row, fresh',
     unit: 'B/row',
     expression:
-      'table.postgres.otherIndexTuples / fillRandom * (heapPageBytes / indexPageUsable) * (1 + 1 / longest(1, floor(innerFill * indexPageUsable * table.postgres.otherIndexes / table.postgres.otherIndexTuples / rowPerPage)))',
+      'table.postgres.otherIndexTuples / fillRandom * (heapPageBytes / indexPageUsable) * (1 + 1 / table.postgres.otherFanOut)',
     note: 'The keys of these indexes are assumed to be random.',
   },
   'table.freshSecondaryIndexBytesPerRow': {
@@ -211,19 +272,29 @@ const sizeFormulas = cite(sections.postgres, {
     label: 'heap bytes per row',
     unit: 'B/row',
     expression:
-      'table.freshHeapBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare + table.postgres.deadShare : 1)',
+      'table.freshHeapBytesPerRow * (table.deletesRows ? 1 + table.dueShare + table.postgres.deadShare : 1)',
     note: 'Includes expired rows and dead rows that have not been vacuumed.',
   },
+  'table.postgres.keyBloat': step(
+    'bloat factor of the key index',
+    '1',
+    'table.hasRandomKeys ? table.postgres.randomBloat : table.postgres.orderedBloat',
+  ),
   'table.uniqueIndexBytesPerRow': {
     label: 'unique index bytes per row',
     unit: 'B/row',
-    expression: `table.freshUniqueIndexBytesPerRow * (table.deletesRows > 0 ? (table.hasRandomKeys > 0 ? ${randomKeyBloat} : ${ascendingKeyBloat}) : 1)`,
+    expression: 'table.freshUniqueIndexBytesPerRow * (table.deletesRows ? table.postgres.keyBloat : 1)',
     note: 'Deletes leave free space in pages that new keys only partly reuse.',
   },
+  'table.postgres.bloatedIndexes': step(
+    'secondary indexes with bloat',
+    'B/row',
+    'table.postgres.timestampIndexBytesPerRow * table.postgres.orderedBloat + table.postgres.otherIndexBytesPerRow * table.postgres.randomBloat',
+  ),
   'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row',
     unit: 'B/row',
-    expression: `table.deletesRows > 0 ? table.postgres.timestampIndexBytesPerRow * ${ascendingKeyBloat} + table.postgres.otherIndexBytesPerRow * ${randomKeyBloat} : table.freshSecondaryIndexBytesPerRow`,
+    expression: 'table.deletesRows ? table.postgres.bloatedIndexes : table.freshSecondaryIndexBytesPerRow',
     note: 'The indexes in inbox.indexes, in the steady state.',
   },
 });
@@ -232,12 +303,12 @@ const model: SizeModel = {
   figures: {
     ...dueShareFormula,
     ...sizeFormulas,
-    ...cleanupIndex(`${expressBTreeBytes('table.postgres.timestampTuple', 'fillAscending')} * ${ascendingKeyBloat}`),
+    ...cleanupIndex('table.postgres.timeIndex * table.postgres.orderedBloat'),
     ...rowBytes(['UniqueIndex', 'SecondaryIndex'], ['table.cleanupIndexBytesPerRow']),
     ...declareIntegerKeyFigures({
       heap: expressHeapBytes,
-      index: (tuple) => expressBTreeBytes(tuple, 'fillAscending'),
-      churn: ascendingKeyBloat,
+      index: (tuple) =>
+        `${tuple} / fillAscending * (heapPageBytes / indexPageUsable) * (1 + 1 / ${countFanOut(tuple)})`,
     }),
     ...declarePageReads({ bytesPerRow: 'table.uniqueIndexBytesPerRow', pageBytes: 'heapPageBytes' }),
     ...writeAhead,

@@ -19,8 +19,8 @@ export const expressSizeClassStep = (size: string): string =>
   `longest(table.redis.leastStep, powerOfTwoAbove(${size} / oneByte) / 8 * oneByte)`;
 
 /** An expression for a size rounded up to its jemalloc size class. */
-export const expressAllocatedSize = (size: string): string =>
-  `ceil(${size} / ${expressSizeClassStep(size)}) * ${expressSizeClassStep(size)}`;
+export const expressAllocatedSize = (size: string, sizeStep: string): string =>
+  `ceil(${size} / ${sizeStep}) * ${sizeStep}`;
 
 /**
  * An expression for the size of a Redis string: its characters, a header that grows with the length, and a terminator.
@@ -37,14 +37,14 @@ export const allocatorFormulas = {
   'table.redis.leastStep': {
     label: 'smallest step between size classes',
     unit: 'B/row',
-    expression: 'redis.bundledAllocator > 0 ? redisStepBundled : redisStepSystem',
+    expression: 'redis.bundledAllocator ? redisStepBundled : redisStepSystem',
     note: 'The jemalloc bundled with Redis has finer size classes than a system build.',
     source: 'the Redis makefile (--with-lg-quantum=3) since 3.2.1; the jemalloc default is 16 bytes',
   },
   'table.redis.entry': {
     label: 'hash table entry',
     unit: 'B/row',
-    expression: 'redis.bundledAllocator > 0 ? redisEntryBundled : redisEntrySystem',
+    expression: 'redis.bundledAllocator ? redisEntryBundled : redisEntrySystem',
     note: 'A dictEntry, rounded up to an allocator size class.',
     source: memorySource,
   },

@@ -1,5 +1,5 @@
-import { cite } from '../formula/figure.ts';
-import { expressAllocatedSize, expressStringSize } from './redis-allocator.ts';
+import { cite, step } from '../formula/figure.ts';
+import { expressAllocatedSize, expressSizeClassStep, expressStringSize } from './redis-allocator.ts';
 
 const source = 'measured on Redis 8.8, Valkey 9.0 and Valkey 9.1 with the bundled allocator';
 
@@ -7,7 +7,7 @@ const source = 'measured on Redis 8.8, Valkey 9.0 and Valkey 9.1 with the bundle
 function poissonTail(mean: string, count: number): string {
   let series = `1 + ${mean} / ${count}`;
   for (let term = count - 1; term >= 1; term -= 1) series = `1 + ${mean} / ${term} * (${series})`;
-  return `(1 - (${series}) / exp(${mean}))`;
+  return `1 - (${series}) / exp(${mean})`;
 }
 
 /** Redis 8.2+ and Valkey 8.1+ store the key, its expiry time and a short value in one allocation. */
@@ -22,14 +22,14 @@ export const embeddedBytes = cite(source, {
   'table.redis.objectWithValueSize': {
     label: 'object with embedded key and value, before rounding',
     unit: 'B/row',
-    expression: 'table.redis.objectSize + table.redis.valueLength + (4 - 8 * redis.reusesPointer) * oneByte',
+    expression: 'table.redis.objectSize + table.redis.valueLength + (4 - when(redis.reusesPointer, 8)) * oneByte',
     note: 'Adds the value with its string header and terminator.',
   },
   'table.redis.embedsValue': {
     label: 'the value fits into the object',
     unit: '1',
     expression:
-      'redis.usesBuckets > 0 ? (table.redis.objectWithValueSize <= (64 + 64 * redis.reusesPointer) * oneByte ? 1 : 0) : (table.redis.keyLength + table.redis.valueLength <= 41 * oneByte ? 1 : 0)',
+      'redis.usesBuckets ? table.redis.objectWithValueSize <= (redis.reusesPointer ? 128 : 64) * oneByte : table.redis.keyLength + table.redis.valueLength <= 41 * oneByte',
     note: 'Valkey limits the object to 64 B, or 128 B from 9.1. Redis 8.2+ limits key and value to 41 characters together.',
   },
   'table.redis.separateValueSize': {
@@ -38,23 +38,45 @@ export const embeddedBytes = cite(source, {
     expression: expressStringSize('table.redis.valueLength'),
     note: 'A value that does not fit into the object has its own allocation.',
   },
+  'table.redis.objectStep': step('size class of the object', 'B/row', expressSizeClassStep('table.redis.objectSize')),
   'table.redis.keyObject': {
     label: 'object with embedded key',
     unit: 'B/row',
-    expression: expressAllocatedSize('table.redis.objectSize'),
+    expression: expressAllocatedSize('table.redis.objectSize', 'table.redis.objectStep'),
     note: 'Rounded up to an allocator size class. An integer value needs no extra space.',
   },
+  'table.redis.jointStep': step(
+    'size class of the object with its value',
+    'B/row',
+    expressSizeClassStep('table.redis.objectWithValueSize'),
+  ),
+  'table.redis.jointBytes': step(
+    'key and value in one allocation',
+    'B/row',
+    expressAllocatedSize('table.redis.objectWithValueSize', 'table.redis.jointStep'),
+  ),
+  'table.redis.separateStep': step(
+    'size class of a separate value',
+    'B/row',
+    expressSizeClassStep('table.redis.separateValueSize'),
+  ),
+  'table.redis.separateBytes': step(
+    'key and value in two allocations',
+    'B/row',
+    `table.redis.keyObject + ${expressAllocatedSize('table.redis.separateValueSize', 'table.redis.separateStep')}`,
+  ),
   'table.redis.embeddedBytes': {
     label: 'key and value, with embedded keys',
     unit: 'B/row',
-    expression: `table.redis.valueLength > 0 * oneByte ? (table.redis.embedsValue > 0 ? ${expressAllocatedSize('table.redis.objectWithValueSize')} : table.redis.keyObject + ${expressAllocatedSize('table.redis.separateValueSize')}) : table.redis.keyObject`,
+    expression:
+      'table.redis.valueLength > 0 * oneByte ? (table.redis.embedsValue ? table.redis.jointBytes : table.redis.separateBytes) : table.redis.keyObject',
     note: 'All allocations of one key in Redis 8.2+ and Valkey 8.1+, excluding the hash tables.',
   },
   'table.redis.loadFactor': {
     label: 'keys per hash table bucket',
     unit: '1',
     expression:
-      'table.sizedRows / oneRow / powerOfTwoAbove(table.sizedRows / oneRow / (redis.usesBuckets > 0 ? 7 : 1))',
+      'table.sizedRows / oneRow / powerOfTwoAbove(table.sizedRows / oneRow / (redis.usesBuckets ? 7 : 1))',
     note: 'A table doubles at one key per bucket, or at seven in Valkey 8.1+.',
   },
   'table.redis.chainedTableBytes': {
@@ -64,10 +86,15 @@ export const embeddedBytes = cite(source, {
       'redisSlotBytes / table.redis.loadFactor + 2 * redisSlotBytes * (1 - (1 - 1 / exp(table.redis.loadFactor)) / table.redis.loadFactor)',
     note: 'One pointer per bucket, plus a two-pointer entry for each key that collides with an earlier one.',
   },
+  'table.redis.overflowShare': step(
+    'buckets with more than seven keys',
+    'share',
+    poissonTail('table.redis.loadFactor', 7),
+  ),
   'table.redis.bucketTableBytes': {
     label: 'hash table bytes per key in Valkey 8.1+',
     unit: 'B/row',
-    expression: `64 * oneByte * (1 + ${poissonTail('table.redis.loadFactor', 7)}) / table.redis.loadFactor`,
-    note: 'A 64-byte bucket holds seven keys. The series is the Poisson probability that it needs an overflow bucket.',
+    expression: '64 * oneByte * (1 + table.redis.overflowShare) / table.redis.loadFactor',
+    note: 'A 64-byte bucket holds seven keys. The keys of a bucket have a Poisson distribution, and more need an overflow bucket.',
   },
 });

@@ -1,6 +1,6 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { type FigureDeclaration, step } from '../formula/figure.ts';
 import { choice, type DerivedInput } from '../inputs/profile.ts';
-import { expressAllocatedSize } from './redis-allocator.ts';
+import { expressAllocatedSize, expressSizeClassStep } from './redis-allocator.ts';
 
 export const groupInputs = {
   'redis.hashGroups': {
@@ -30,11 +30,16 @@ export const groupBytes = {
     note: 'Members of one set, hash or sorted set.',
     source: 'ids ÷ groups',
   },
+  'table.redis.groupSlot': step(
+    'hash table slots per group',
+    'B/row',
+    'redisSlotBytes * powerOfTwoAbove(table.key.groups / oneRow) * oneRow / table.key.groups',
+  ),
   'table.redis.groupBytes': {
     label: 'overhead of a key group',
     unit: 'B/row',
     expression:
-      'table.redis.tables * (table.redis.entry + redisSlotBytes * powerOfTwoAbove(table.key.groups / oneRow) * oneRow / table.key.groups) + table.redis.keyString + redisObjectBytes',
+      'table.redis.tables * (table.redis.entry + table.redis.groupSlot) + table.redis.keyString + redisObjectBytes',
     note: 'The key of the group, assumed to be as long as an id, and its hash table entries.',
     source: grouped,
   },
@@ -42,7 +47,7 @@ export const groupBytes = {
     label: 'groups are listpacks',
     unit: '1',
     expression:
-      'redis.hashGroups > 0 ? 1 : table.redis.idsPerGroup > 128 ? 0 : table.redis.keyLength > 64 * oneByte ? 0 : redis.packsSets',
+      'redis.hashGroups ? 1 : table.redis.idsPerGroup > 128 ? 0 : table.redis.keyLength > 64 * oneByte ? 0 : redis.packsSets',
     note: 'Hashes are assumed to be small. From Redis 7.2, a set of up to 128 members of up to 64 characters is a listpack too.',
     source: 'set-max-listpack-entries and set-max-listpack-value; measured on Redis 7.4, Redis 8.8 and Valkey 9.1',
   },
@@ -50,23 +55,49 @@ export const groupBytes = {
     label: 'listpack size, before rounding',
     unit: 'B/row',
     expression:
-      'table.redis.idsPerGroup * (table.redis.keyLength + (2 + 2 * redis.hashGroups) * oneByte) + 7 * oneByte',
+      'table.redis.idsPerGroup * (table.redis.keyLength + (2 + when(redis.hashGroups, 2)) * oneByte) + 7 * oneByte',
     note: 'A listpack stores its members in one allocation.',
     source: 'the listpack format of Redis',
   },
+  'table.redis.sortedEntry': step(
+    'entry of a sorted set',
+    'B/row',
+    'table.redis.entry + table.redis.keyString + (redis.bundledAllocator ? redisNodeBundled : redisNodeSystem)',
+  ),
   'table.redis.sortedMemberBytes': {
     label: 'bytes per id in a sorted set',
     unit: 'B/row',
     expression:
-      'table.redis.entry + table.redis.keyString + (redis.bundledAllocator > 0 ? redisNodeBundled : redisNodeSystem) + (redisSlotBytes * powerOfTwoAbove(table.redis.idsPerGroup) + redisSortedSetBytes) / table.redis.idsPerGroup',
+      'table.redis.sortedEntry + (redisSlotBytes * powerOfTwoAbove(table.redis.idsPerGroup) + redisSortedSetBytes) / table.redis.idsPerGroup',
     note: 'A hash table entry, a string and a skip list node.',
     source:
       'measured on Redis 7.0 with both allocators, 200 to 250,000 members of 30 to 43 characters, within 1%; sorted sets of up to 128 members are listpacks and use less',
   },
+  'table.redis.packedStep': step(
+    'size class of a packed group',
+    'B/row',
+    expressSizeClassStep('table.redis.packedSize'),
+  ),
+  'table.redis.packedMember': step(
+    'id in a packed group',
+    'B/row',
+    `${expressAllocatedSize('table.redis.packedSize', 'table.redis.packedStep')} / table.redis.idsPerGroup`,
+  ),
+  'table.redis.memberSlot': step(
+    'hash table slots per id of a set',
+    'B/row',
+    '1.5 * redisSlotBytes * powerOfTwoAbove(table.redis.idsPerGroup) / table.redis.idsPerGroup',
+  ),
+  'table.redis.hashedMember': step(
+    'id in a set with a hash table',
+    'B/row',
+    'table.redis.entry + table.redis.keyString + table.redis.memberSlot + redisSetBytes / table.redis.idsPerGroup',
+  ),
   'table.redis.memberBytes': {
     label: 'bytes per id in a key group',
     unit: 'B/row',
-    expression: `redis.sortedGroups > 0 ? table.redis.sortedMemberBytes : table.redis.packedGroups > 0 ? ${expressAllocatedSize('table.redis.packedSize')} / table.redis.idsPerGroup : table.redis.entry + table.redis.keyString + 1.5 * redisSlotBytes * powerOfTwoAbove(table.redis.idsPerGroup) / table.redis.idsPerGroup + redisSetBytes / table.redis.idsPerGroup`,
+    expression:
+      'redis.sortedGroups ? table.redis.sortedMemberBytes : table.redis.packedGroups ? table.redis.packedMember : table.redis.hashedMember',
     note: 'In a hash table, each id needs an entry, a string and bucket space. In a listpack it needs little more than its characters.',
     source: grouped,
   },

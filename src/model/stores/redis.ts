@@ -1,4 +1,4 @@
-import type { FigureDeclaration } from '../formula/figure.ts';
+import { type FigureDeclaration, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { storeConstants } from '../formula/store-constants.ts';
 import { type DerivedInput, readOptionalChoice, quantity } from '../inputs/profile.ts';
@@ -101,11 +101,16 @@ const bytes = {
     note: 'Rounded up to an allocator size class.',
     source: memorySource,
   },
+  'table.redis.valueString': step(
+    'value string with its header',
+    'B/row',
+    'table.redis.valueLength + (table.redis.valueLength < 256 * oneByte ? 4 : 6) * oneByte',
+  ),
   'table.redis.valueSize': {
     label: 'value, before rounding',
     unit: 'B/row',
     expression:
-      'table.redis.valueLength <= 44 * oneByte ? redisObjectBytes + table.redis.valueLength + 4 * oneByte : table.redis.valueLength + (table.redis.valueLength < 256 * oneByte ? 4 : 6) * oneByte',
+      'table.redis.valueLength <= 44 * oneByte ? redisObjectBytes + table.redis.valueLength + 4 * oneByte : table.redis.valueString',
     note: 'Without embedded keys, a string of up to 44 characters shares an allocation with its object.',
     source: 'the string formats of Redis',
   },
@@ -116,36 +121,54 @@ const bytes = {
     note: 'Sizes are rounded up to a multiple of it.',
     source: sizeClassSource,
   },
+  'table.redis.textValue': step(
+    'allocations of a text value',
+    'B/row',
+    'ceil(table.redis.valueSize / table.redis.valueStep) * table.redis.valueStep + when(table.redis.valueLength > 44 * oneByte, redisObjectBytes)',
+  ),
   'table.redis.value': {
     label: 'value',
     unit: 'B/row',
     expression:
-      'table.redis.valueLength > 0 * oneByte ? ceil(table.redis.valueSize / table.redis.valueStep) * table.redis.valueStep + (table.redis.valueLength > 44 * oneByte ? redisObjectBytes : 0 * oneByte) : longest(table.redis.numberValue, redis.ownNumbers) * redisObjectBytes',
+      'table.redis.valueLength > 0 * oneByte ? table.redis.textValue : when(longest(table.redis.numberValue, redis.ownNumbers), redisObjectBytes)',
     note: 'Without embedded keys, small integers such as 1 are shared and free, unless the eviction policy tracks key usage.',
     source:
       'measured on Redis 7: a 13-digit number adds 16 B, as does the value 1 under volatile-lru with a memory limit',
   },
+  'table.redis.ownKey': step(
+    'id with a key of its own',
+    'B/row',
+    'redis.embedsKeys ? table.redis.embeddedBytes : table.redis.tables * table.redis.entry + table.redis.keyString + table.redis.value',
+  ),
   'table.freshHeapBytesPerRow': {
     label: 'bytes per key: entries and strings',
     unit: 'B/row',
     expression:
-      'table.key.groups > 0 * oneRow ? table.redis.groupBytes / table.redis.idsPerGroup + table.redis.memberBytes : redis.embedsKeys > 0 ? table.redis.embeddedBytes : table.redis.tables * table.redis.entry + table.redis.keyString + table.redis.value',
+      'table.key.groups > 0 * oneRow ? table.redis.groupBytes / table.redis.idsPerGroup + table.redis.memberBytes : table.redis.ownKey',
     note: 'Memory per key, excluding hash table buckets. For grouped ids, one member and its part of the group overhead.',
     source: 'measured on Redis 7.0, 7.4 and 8.8, and on Valkey 9.0 and 9.1',
   },
+  'table.redis.slot': step(
+    'slots of a classic hash table per key',
+    'B/row',
+    'redisSlotBytes * powerOfTwoAbove(table.sizedRows / oneRow) * oneRow / table.sizedRows',
+  ),
+  'table.redis.tableBytes': step(
+    'one hash table per key',
+    'B/row',
+    'redis.embedsKeys ? (redis.usesBuckets ? table.redis.bucketTableBytes : table.redis.chainedTableBytes) : table.redis.slot',
+  ),
   'table.freshUniqueIndexBytesPerRow': {
     label: 'bytes per key: hash tables',
     unit: 'B/row',
-    expression:
-      'table.key.groups > 0 * oneRow ? 0 * oneByte : redis.embedsKeys > 0 ? table.redis.tables * (redis.usesBuckets > 0 ? table.redis.bucketTableBytes : table.redis.chainedTableBytes) : table.redis.tables * redisSlotBytes * powerOfTwoAbove(table.sizedRows / oneRow) * oneRow / table.sizedRows',
+    expression: 'table.key.groups > 0 * oneRow ? 0 * oneByte : table.redis.tables * table.redis.tableBytes',
     note: 'Hash tables grow in powers of two. For grouped ids they are part of the group overhead.',
     source: 'measured on Redis 7.0, 7.4 and 8.8, and on Valkey 9.0 and 9.1',
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'bytes per key: sorted sets',
     unit: 'B/row',
-    expression:
-      'table.redis.indexes * (table.redis.entry + table.redis.keyString + (redis.bundledAllocator > 0 ? redisNodeBundled : redisNodeSystem) + redisSlotBytes * powerOfTwoAbove(table.sizedRows / oneRow) * oneRow / table.sizedRows)',
+    expression: 'table.redis.indexes * (table.redis.sortedEntry + table.redis.slot)',
     note: 'One member of a sorted set per secondary index.',
     source: sections.otherStores,
   },

@@ -53,7 +53,7 @@ const bytes = {
     label: 'bytes per row, fresh',
     unit: 'B/row',
     expression:
-      '(table.rocksdb.rowData + rocksdbEntryBytes) * (table.hasRandomKeys > 0 ? rocksdbKeptRandom : rocksdbKeptAscending) + table.rocksdb.payloadData',
+      '(table.rocksdb.rowData + rocksdbEntryBytes) * (table.hasRandomKeys ? rocksdbKeptRandom : rocksdbKeptAscending) + table.rocksdb.payloadData',
     note: 'The size after compression. Ascending keys compress well because they share prefixes.',
     source: sections.otherStores,
   },

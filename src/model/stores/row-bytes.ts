@@ -133,7 +133,7 @@ export const cleanupIndex = (bytesPerRow: string): Record<string, FigureDeclarat
   'table.cleanupIndexBytesPerRow': {
     label: 'cleanup index bytes per row',
     unit: 'B/row',
-    expression: `table.lacksTimeIndex * (${bytesPerRow})`,
+    expression: `when(table.lacksTimeIndex, ${bytesPerRow})`,
     note: 'The index on received_at. Without it, each cleanup run scans the whole table.',
     source: sections.rowSize,
   },

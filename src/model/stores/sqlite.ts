@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Column } from '../inputs/input.ts';
 import { contentLength, listValueColumns, sumOf, sumOverIndexes } from '../schema/layout.ts';
@@ -57,7 +57,7 @@ const sizeFormulas = cite(sections.otherStores, {
   'table.sqlite.pageFill': {
     label: 'page fill',
     unit: 'share',
-    expression: 'table.hasRandomKeys > 0 ? sqliteFillRandom : sqliteFillAscending',
+    expression: 'table.hasRandomKeys ? sqliteFillRandom : sqliteFillAscending',
     note: 'SQLite balances entries across neighbouring pages, so even random keys fill them well.',
   },
   'table.freshHeapBytesPerRow': {
@@ -66,10 +66,15 @@ const sizeFormulas = cite(sections.otherStores, {
     expression: `(sqliteCellBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData) / table.sqlite.pageFill * (${pageOverhead})`,
     note: 'The row is stored in the primary key index.',
   },
+  'table.sqlite.rowidIndex': step(
+    'key index of a rowid table, per row',
+    'B/row',
+    '(sqliteCellBytes + table.sqlite.keyData + sqliteRowidBytes) / table.sqlite.pageFill',
+  ),
   'table.sqlite.rowidBytesPerRow': {
     label: 'bytes per row in a rowid table, fresh',
     unit: 'B/row',
-    expression: `(sqliteCellBytes + sqliteRowidBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData + (sqliteCellBytes + table.sqlite.keyData + sqliteRowidBytes) / table.sqlite.pageFill) * (${pageOverhead})`,
+    expression: `(sqliteCellBytes + sqliteRowidBytes + table.sqlite.keyData + sqliteTimeBytes + table.sqlite.furtherData + table.sqlite.rowidIndex) * (${pageOverhead})`,
     note: 'An ordinary rowid table stores the key twice.',
   },
   'table.freshSecondaryIndexBytesPerRow': {
@@ -81,13 +86,13 @@ const sizeFormulas = cite(sections.otherStores, {
   'table.heapBytesPerRow': {
     label: 'bytes per row, WITHOUT ROWID',
     unit: 'B/row',
-    expression: 'table.freshHeapBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare : 1)',
+    expression: 'table.freshHeapBytesPerRow * (table.deletesRows ? 1 + table.dueShare : 1)',
     note: 'Includes expired rows that await cleanup.',
   },
   'table.secondaryIndexBytesPerRow': {
     label: 'secondary index bytes per row',
     unit: 'B/row',
-    expression: 'table.freshSecondaryIndexBytesPerRow * (table.deletesRows > 0 ? 1 + table.dueShare : 1)',
+    expression: 'table.freshSecondaryIndexBytesPerRow * (table.deletesRows ? 1 + table.dueShare : 1)',
     note: 'Includes expired rows that await cleanup.',
   },
 });

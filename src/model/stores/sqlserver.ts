@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { dueShareFormula, readLayout } from './key-order.ts';
 import { cleanupIndex, rowBytes } from './row-bytes.ts';
 import { layOutSqlserver } from './sqlserver-layout.ts';
@@ -46,21 +46,21 @@ const derived = {
 } as const satisfies Record<string, LayoutInput>;
 
 const source = "calculated from Microsoft's documented row and index layout";
-// Factors for the formulas below: `page` adds the page overhead, `withExpired` the rows that await cleanup, and
-// `churned` the free space that deletes of random keys leave.
+// Factors for the formulas below: `page` adds the page overhead, and `churned`
+// the free space that deletes of random keys leave.
 const page = 'sqlserverPageBytes / sqlserverPageUsable';
-const withExpired = '(table.deletesRows > 0 ? 1 + table.dueShare : 1)';
-const churned = '(table.deletesRows > 0 ? randomChurnBase : 1)';
+const churned = '(table.deletesRows ? randomChurnBase : 1)';
 
 /**
  * The formula for the bytes per row of the clustered index, given the page fill. A page split leaves at least one row
  * on a page, so `fill` applies only to the other rows. A row larger than a page continues on other pages.
  */
-const sizeClustered = (fill: string): string =>
-  `longest(sqlserverPageBytes / (rowPerPage + ${fill} * positive(table.sqlserver.rowsPerPage - rowPerPage)), table.sqlserver.rowData * ${page}) * (1 + table.sqlserver.keyData * rowPerPage / sqlserverPageUsable / ${fill})`;
+const sizeLeaves = (fill: string): string =>
+  `longest(sqlserverPageBytes / (rowPerPage + ${fill} * positive(table.sqlserver.rowsPerPage - rowPerPage)), table.sqlserver.rowData * ${page})`;
+const addInnerPages = (leaves: string, fill: string): string =>
+  `${leaves} * (1 + table.sqlserver.keyData * rowPerPage / sqlserverPageUsable / ${fill})`;
 
-const sizeSecondary = (churn: string): string =>
-  `(table.sqlserver.orderedIndexData + table.sqlserver.randomIndexData / fillRandom${churn}) * ${page}`;
+const sizeSecondary = (random: string): string => `(table.sqlserver.orderedIndexData + ${random}) * ${page}`;
 
 const bytes = cite(source, {
   'table.sqlserver.rowsPerPage': {
@@ -74,39 +74,55 @@ const bytes = cite(source, {
     label: 'page fill of the clustered index',
     unit: 'share',
     expression:
-      'table.sqlserver.hasRandomKeys > 0 ? fillRandom : table.key.streams > 1 ? fillRandom : table.key.jitter > 10 * oneRow ? fillRandom : 1',
+      'table.sqlserver.hasRandomKeys ? fillRandom : table.key.streams > 1 ? fillRandom : table.key.jitter > 10 * oneRow ? fillRandom : 1',
     note: 'Appended rows fill their pages. Any other order splits them.',
     isIntermediate: true,
   },
   'table.sqlserver.steadyFill': {
     label: 'page fill of the clustered index with deletes',
     unit: 'share',
-    expression: `table.sqlserver.pageFill / (table.sqlserver.hasRandomKeys > 0 ? ${churned} : 1)`,
+    expression: `table.sqlserver.pageFill / (table.sqlserver.hasRandomKeys ? ${churned} : 1)`,
     note: 'Deletes of random keys leave pages emptier, because pages do not merge.',
     isIntermediate: true,
   },
+  'table.sqlserver.freshLeaves': step('leaf pages per new row', 'B/row', sizeLeaves('table.sqlserver.pageFill')),
   'table.freshHeapBytesPerRow': {
     label: 'bytes per row in the clustered index, fresh',
     unit: 'B/row',
-    expression: sizeClustered('table.sqlserver.pageFill'),
+    expression: addInnerPages('table.sqlserver.freshLeaves', 'table.sqlserver.pageFill'),
     note: 'The leaf pages and the level above them.',
   },
   'table.freshSecondaryIndexBytesPerRow': {
     label: 'nonclustered index bytes per row, fresh',
     unit: 'B/row',
-    expression: sizeSecondary(''),
+    expression: sizeSecondary('table.sqlserver.randomIndexData / fillRandom'),
     note: 'The leaf pages.',
   },
+  'table.sqlserver.steadyLeaves': step(
+    'leaf pages per row after deletes',
+    'B/row',
+    sizeLeaves('table.sqlserver.steadyFill'),
+  ),
+  'table.sqlserver.withExpired': step(
+    'factor for the rows that await cleanup',
+    '1',
+    'table.deletesRows ? 1 + table.dueShare : 1',
+  ),
   'table.heapBytesPerRow': {
     label: 'bytes per row in the clustered index',
     unit: 'B/row',
-    expression: `${sizeClustered('table.sqlserver.steadyFill')} * ${withExpired}`,
+    expression: `${addInnerPages('table.sqlserver.steadyLeaves', 'table.sqlserver.steadyFill')} * table.sqlserver.withExpired`,
     note: 'Includes expired rows and the free space that deletes leave.',
   },
+  'table.sqlserver.churnedIndexes': step(
+    'random indexes per row after deletes',
+    'B/row',
+    `table.sqlserver.randomIndexData / fillRandom * ${churned}`,
+  ),
   'table.secondaryIndexBytesPerRow': {
     label: 'nonclustered index bytes per row',
     unit: 'B/row',
-    expression: `${sizeSecondary(` * ${churned}`)} * ${withExpired}`,
+    expression: `${sizeSecondary('table.sqlserver.churnedIndexes')} * table.sqlserver.withExpired`,
     note: 'Includes expired rows and the free space that deletes leave.',
   },
 });
@@ -122,7 +138,7 @@ export const sqlserver: Store = {
     figures: {
       ...dueShareFormula,
       ...bytes,
-      ...cleanupIndex(`table.sqlserver.cleanupIndexData * ${page} * ${withExpired}`),
+      ...cleanupIndex(`table.sqlserver.cleanupIndexData * ${page} * table.sqlserver.withExpired`),
       ...rowBytes(['SecondaryIndex'], ['table.cleanupIndexBytesPerRow'], 'table.sqlserver.rowData'),
     },
     derived,

@@ -1,5 +1,5 @@
 import { effectPaths, isCall, findLaterCall } from '../delivery/effects.ts';
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import {
   choice,
@@ -108,50 +108,85 @@ export const claimInputs = {
 
 /** How long a claim lasts, and the effects that it cannot keep from being repeated. */
 export const claimFigures = cite(sections.claims, {
+  'claim.twiceHeld': step(
+    'twice the time that a claim is held',
+    's',
+    '2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held',
+  ),
+  'claim.beforeLastRetry': step(
+    'expiry that ends before the last retry',
+    's',
+    'shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)',
+  ),
+  'claim.usualExpiry': step(
+    'expiry that the planner chooses',
+    's',
+    'longest(either(claim.twiceHeld, run.timeLimit), claim.beforeLastRetry)',
+  ),
   'claim.expiry': {
     label: 'claim expiry',
     unit: 's',
     expression:
-      'claim.applies * either(inbox.claim.expiry, claim.endsWithRun * run.timeLimit, longest(either((2 * inbox.claim.held > oneMinute ? ceil(2 * inbox.claim.held / oneMinute) * oneMinute : 2 * inbox.claim.held), run.timeLimit), shortest(longest(oneMinute, 2 * lease.ofTheDead), lease.waits - either(lease.ofTheDead, lease.waits) / 2)))',
+      'when(claim.applies, either(inbox.claim.expiry, when(claim.endsWithRun, run.timeLimit), claim.usualExpiry))',
     note: 'inbox.claim.expiry, or else a minute and at least twice the visibility timeout, but ending half a timeout before the last delivery. It is never below twice the longest processing time, or else the time limit of the handler.',
   },
   'claim.atOnce': {
     label: 'concurrent attempts after claim expiry',
     unit: '1',
-    expression: 'given(inbox.claim.held) * shortest(ceil(inbox.claim.held / claim.expiry), source.deliveries)',
+    expression: 'ifGiven(inbox.claim.held, shortest(ceil(inbox.claim.held / claim.expiry), source.deliveries))',
     note: 'Each time a claim expires during processing, another delivery can claim the message.',
   },
   'claim.lastRetry': {
     label: 'time from first to last delivery',
     unit: 's',
-    expression: 'claim.applies * lease.waits',
+    expression: 'when(claim.applies, lease.waits)',
     note: 'The claim of a crashed worker must expire by then. Otherwise every retry is rejected and the message is dropped.',
   },
+  'claim.heldInCrashes': step(
+    'claims held when a consumer crashes',
+    'msg/day',
+    'crash.inProgress * either(consumer.crashRate, consumer.rebalanceRate)',
+  ),
+  'claim.mostInterrupted': step(
+    'most messages that crashes can repeat',
+    'msg/day',
+    'shortest(traffic.perDay, either(duplicates.consumerCrashWorst, duplicates.rebalanceWorst))',
+  ),
   'claim.interruptedPerDay': {
     label: 'effects interrupted under a claim',
     unit: 'msg/day',
     expression:
-      'claim.applies * either(1 - sender.deliversOnce, 1) * atMost(crash.inProgress * either(consumer.crashRate, consumer.rebalanceRate), shortest(traffic.perDay, either(duplicates.consumerCrashWorst, duplicates.rebalanceWorst)))',
+      'when(claim.applies, unless(sender.deliversOnce > 0, atMost(claim.heldInCrashes, claim.mostInterrupted)))',
     note: 'An upper bound, limited to the redeliveries of those stops. A worker that stops between the effect and the completion leaves a claim that another worker takes over, if the message is delivered again.',
   },
   'claim.takenOverPerDay': {
     label: 'claims taken over from a running worker',
     unit: 'msg/day',
-    expression: 'given(claim.atOnce) * (claim.atOnce > 1 ? duplicates.leaseExpiry : noneLost)',
+    expression: 'ifGiven(claim.atOnce, claim.atOnce > 1 ? duplicates.leaseExpiry : noneLost)',
     note: 'An upper bound: the redeliveries of messages that outlast their claim.',
   },
+  'claim.stoppedPerDay': step(
+    'effects that a time limit interrupts',
+    'msg/day',
+    'when(run.isInterrupted, duplicates.lateRun) * oneMessage / run.started',
+  ),
   'claim.retriedPerDay': {
     label: 'effects retried under a claim',
     unit: 'msg/day',
     expression:
-      'claim.applies * total(run.isInterrupted * duplicates.lateRun * oneMessage / run.started, duplicates.handlerError * retry.ownEffect / error.repeated)',
+      'when(claim.applies, total(claim.stoppedPerDay, duplicates.handlerError * retry.ownEffect / error.repeated))',
     note: 'An upper bound. The message at which a handler is stopped or fails has no completed claim, so each retry repeats its effect.',
   },
+  'claim.allPerDay': step(
+    'effects repeated by any cause',
+    'msg/day',
+    'total(claim.interruptedPerDay, claim.takenOverPerDay, claim.retriedPerDay)',
+  ),
   'claim.repeatedPerDay': {
     label: 'effects repeated despite claims',
     unit: 'msg/day',
     expression:
-      'atMost(total(claim.takenOverPerDay, claim.retriedPerDay) > noneLost ? total(claim.interruptedPerDay, claim.takenOverPerDay, claim.retriedPerDay) : claim.interruptedPerDay, duplicates.ceiling)',
+      'atMost(total(claim.takenOverPerDay, claim.retriedPerDay) > noneLost ? claim.allPerDay : claim.interruptedPerDay, duplicates.ceiling)',
     note: 'An upper bound: interrupted and retried effects, and redeliveries that find the claim of a running worker expired.',
   },
 });

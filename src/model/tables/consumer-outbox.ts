@@ -96,7 +96,7 @@ export const consumerOutboxInputs = {
 const declareSwitch = (label: string, value: 0 | 1, note: string): Omit<FigureDeclaration, 'source'> => ({
   label,
   unit: '1',
-  expression: `given(table.insertsPerSecond) * ${value}`,
+  expression: `ifGiven(table.insertsPerSecond, ${value})`,
   note,
   isIntermediate: true,
 });
@@ -122,20 +122,20 @@ export const consumerOutboxTable: TableSpec = {
     'table.window': {
       label: 'retention of sent rows',
       unit: 's',
-      expression: 'given(table.insertsPerSecond) * oneDay',
+      expression: 'ifGiven(table.insertsPerSecond, oneDay)',
       note: 'The rows remove no duplicates, so they are kept only for inspection.',
     },
     'table.rowSize': {
       label: 'bytes per row without a store model',
       unit: 'B/row',
-      expression: 'given(table.insertsPerSecond) * (consumerOutbox.payload + consumerOutboxRowBytes)',
+      expression: 'ifGiven(table.insertsPerSecond, consumerOutbox.payload + consumerOutboxRowBytes)',
       note: 'The payload, and the other columns with their index entries.',
       isIntermediate: true,
     },
     'table.pollsPerSecond': {
       label: 'polls per second',
       unit: '1',
-      expression: `longest(table.insertsPerSecond / oneRow / (table.leasesRows > 0 ? 1 : ${relayBatch}), 1 / usualPollInterval) * oneSecond`,
+      expression: `longest(table.insertsPerSecond / oneRow / (table.leasesRows ? 1 : ${relayBatch}), 1 / usualPollInterval) * oneSecond`,
       note: `One per call, or per ${relayBatch} published events, and at least one per second.`,
     },
     'table.relayPolls': declareSwitch('the table is polled', 1, 'Workers or a relay poll it.'),

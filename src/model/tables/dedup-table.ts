@@ -1,7 +1,7 @@
 import { isRelayOutageUnknown } from '../delivery/relay.ts';
 import { assumesResendDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
 import { constants } from '../formula/constants.ts';
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -16,18 +16,32 @@ const withMargin = (delay: string): string => `${delay} + longest(windowMargin *
 
 /** The metrics of the dedup table, which is used with stored offsets to detect messages that were published twice. */
 export const dedupTableFigures = cite(sections.dedupTable, {
+  'narrowCheck.relayOutage': step(
+    'outage of the relay and its flush interval',
+    's',
+    'total(either(outbox.outage, longest(horizons.outage, oneHour)), outbox.flushInterval)',
+  ),
   'narrowCheck.relayDelay': {
     label: 'dedup table: delay by a relay outage',
     unit: 's',
-    expression:
-      'given(source.partitions) * outbox.present * longest(horizon.outbox, total(either(outbox.outage, longest(horizons.outage, oneHour)), outbox.flushInterval))',
+    expression: 'ifGiven(source.partitions, when(outbox.present, longest(horizon.outbox, narrowCheck.relayOutage)))',
     note: 'A relay republishes when it returns. Without outbox.outage, it is assumed to be down for as long as a consumer, and at least one hour.',
   },
+  'narrowCheck.retryDelay': step(
+    'delay of a producer retry',
+    's',
+    'narrowCheck.checksRetries ? either(horizon.producerRetry, assumedRetryDelay) : noTime',
+  ),
+  'narrowCheck.outageDelay': step(
+    'time in which keys expire during an outage',
+    's',
+    'when(memory.hasTtl, either(outage.recoveryTime, when(memory.assumesOutage, oneHour)))',
+  ),
   'narrowCheck.transitDelay': {
     label: 'dedup table: delay of any message',
     unit: 's',
     expression:
-      'given(source.partitions) * ((narrowCheck.checksRetries > 0 ? either(horizon.producerRetry, assumedRetryDelay) : noTime) + total(noTime, narrowCheck.relayDelay, memory.hasTtl * either(outage.recoveryTime, memory.assumesOutage * oneHour)))',
+      'ifGiven(source.partitions, narrowCheck.retryDelay + total(noTime, narrowCheck.relayDelay, narrowCheck.outageDelay))',
     note: 'Retries without an idempotent producer, by default 2 min, plus a relay outage. A TTL does not wait for consumers, so it must also outlast their outage and its drain, by default one hour.',
   },
   'narrowCheck.leastWindow': {
@@ -43,31 +57,55 @@ export const dedupTableFigures = cite(sections.dedupTable, {
     expression: withMargin('narrowCheck.leastWindow'),
     note: 'The delay that any window must cover plus 20%, and at least one minute more.',
   },
+  'narrowCheck.uncleanedWindow': step(
+    'age of ids without cleanup',
+    's',
+    'when(narrowCheck.isUncleaned, window.uncleaned)',
+  ),
+  'narrowCheck.usualWindow': step(
+    'window that the planner chooses',
+    's',
+    'longest(narrowCheck.safeWindow, narrowCheck.assumedDelay)',
+  ),
   'narrowCheck.window': {
     label: 'dedup table: retention',
     unit: 's',
     expression:
-      'given(source.partitions) * either(narrowCheck.isUncleaned * window.uncleaned, inbox.shortWindow.length, longest(narrowCheck.safeWindow, narrowCheck.assumedDelay))',
+      'ifGiven(source.partitions, either(narrowCheck.uncleanedWindow, inbox.shortWindow.length, narrowCheck.usualWindow))',
     note: 'The stated window, or the longest delay with its margin. If the resend delay is unknown, at least the assumed one, which is usually 1 d.',
   },
+  'narrowCheck.assumedCovered': step(
+    'assumed resend delay that the window covers',
+    's',
+    'ifGiven(narrowCheck.assumedDelay, shortest(narrowCheck.assumedDelay + narrowCheck.transitDelay, narrowCheck.window))',
+  ),
   'narrowCheck.required': {
     label: 'dedup table: longest delay',
     unit: 's',
-    expression:
-      'longest(narrowCheck.leastWindow, given(narrowCheck.assumedDelay) * shortest(narrowCheck.assumedDelay + narrowCheck.transitDelay, narrowCheck.window))',
+    expression: 'longest(narrowCheck.leastWindow, narrowCheck.assumedCovered)',
     note: 'A resend plus the delays on its way. An assumed resend counts as far as the window reaches, and for at least 10 min.',
   },
+  'narrowCheck.transitWindow': step('time in transit with its margin', 's', withMargin('narrowCheck.transitDelay')),
+  'narrowCheck.retryWindow': step(
+    'window for messages that no caller resends',
+    's',
+    'either(narrowCheck.uncleanedWindow, narrowCheck.statedWindow, narrowCheck.transitWindow)',
+  ),
   'narrowCheck.otherWindow': {
     label: 'dedup table: retention of other keys',
     unit: 's',
-    expression: `given(source.partitions) * narrowCheck.checksAll * either(narrowCheck.isUncleaned * window.uncleaned, narrowCheck.statedWindow, ${withMargin('narrowCheck.transitDelay')})`,
+    expression: 'ifGiven(source.partitions, when(narrowCheck.checksAll, narrowCheck.retryWindow))',
     note: 'For messages that upstream cannot resend, but that a client or relay can publish again.',
   },
+  'narrowCheck.meanWindow': step(
+    'time that an id is kept, over all messages',
+    's',
+    'producer.upstreamShare * narrowCheck.window + (1 - producer.upstreamShare) * either(narrowCheck.otherWindow, noTime)',
+  ),
   'narrowCheck.rows': {
     label: 'dedup table: rows',
     unit: 'row',
-    expression:
-      'inbox.insertsPerSecond * (producer.upstreamShare * narrowCheck.window + (1 - producer.upstreamShare) * either(narrowCheck.otherWindow, noTime))',
+    expression: 'inbox.insertsPerSecond * narrowCheck.meanWindow',
     note: 'One key per handler for each message that can still be published again.',
   },
   'shortTable.sizedRows': {
@@ -79,20 +117,24 @@ export const dedupTableFigures = cite(sections.dedupTable, {
   'narrowCheck.bytesPerRow': {
     label: 'dedup table: bytes per row',
     unit: 'B/row',
-    expression: 'given(source.partitions) * shortTable.bytesPerRow',
+    expression: 'ifGiven(source.partitions, shortTable.bytesPerRow)',
     note: 'One row and its index entries.',
   },
+  'narrowCheck.expiredRows': step(
+    'expired rows',
+    'row',
+    'either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
+  ),
   'narrowCheck.peakRows': {
     label: 'dedup table: peak rows',
     unit: 'row',
-    expression:
-      'narrowCheck.isUncleaned > 0 ? narrowCheck.rows : narrowCheck.rows + either(narrowCheck.insertsPerSecond * shortTable.ttlLag, narrowCheck.rows * narrowPartition)',
+    expression: 'narrowCheck.isUncleaned ? narrowCheck.rows : narrowCheck.rows + narrowCheck.expiredRows',
     note: 'Includes keys that wait for TTL removal, or for a progress report and a cleanup run: a tenth of the window.',
   },
   'narrowCheck.backlogRows': {
     label: 'dedup table: rows added by an outage',
     unit: 'row',
-    expression: 'narrowCheck.insertsPerSecond * either(memory.hasTtl * horizons.outage, outage.recoveryTime)',
+    expression: 'narrowCheck.insertsPerSecond * either(when(memory.hasTtl, horizons.outage), outage.recoveryTime)',
     note: 'Cleanup waits for the slowest partition, so keys accumulate until the backlog is drained. With a TTL, the keys of the backlog are inserted late and expire late.',
   },
   'narrowCheck.rowsPerMinute': {
@@ -110,7 +152,7 @@ export const dedupTableFigures = cite(sections.dedupTable, {
   'narrowCheck.share': {
     label: 'dedup table: messages checked',
     unit: 'share',
-    expression: 'given(source.partitions) * either(narrowCheck.checksAll, producer.upstreamShare)',
+    expression: 'ifGiven(source.partitions, either(narrowCheck.checksAll, producer.upstreamShare))',
     note: 'The messages that upstream can resend, or all messages if a client or relay can publish them again.',
   },
   'narrowCheck.insertsPerSecond': {
@@ -188,7 +230,7 @@ export const dedupTable: TableSpec = {
     'table.dueShare': {
       label: 'expired rows in the row size',
       unit: 'share',
-      expression: '0 * given(table.sizedRows)',
+      expression: 'ifGiven(table.sizedRows, 0)',
       note: 'None, because the peak rows include them.',
       source: sections.dedupTable,
     },
@@ -196,7 +238,7 @@ export const dedupTable: TableSpec = {
       label: 'partition length',
       unit: 's',
       expression:
-        'table.window * (narrowCheck.isUncleaned > 0 ? 0 / 0 : table.deletesRows + table.expires > 0 ? 0 / 0 : narrowPartition)',
+        'narrowCheck.isUncleaned ? absent : table.deletesRows + table.expires > 0 ? absent : table.window * narrowPartition',
       note: 'A tenth of the window. Absent without partitions.',
       source: sections.dedupTable,
     },

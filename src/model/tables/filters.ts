@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /**
@@ -25,14 +25,18 @@ export const filters = cite(sections.filters, {
   'bloom.items': {
     label: 'keys per Bloom filter',
     unit: 'row',
-    expression: 'either(inbox.rowsToday, memory.rows / either(memory.generations, 1)) * given(inbox.bloom.bytes)',
+    expression: 'ifGiven(inbox.bloom.bytes, either(inbox.rowsToday, memory.rows / either(memory.generations, 1)))',
     note: 'The current key count, or the keys of one window or generation.',
   },
+  'bloom.setShare': step(
+    'share of bits that are set',
+    'share',
+    '1 - exp(-bloom.hashFunctions * bloom.items * bitBytes / inbox.bloom.bytes)',
+  ),
   'bloom.errorRate': {
     label: 'Bloom filter false positive rate',
     unit: 'share',
-    expression:
-      'either(exp(bloom.hashFunctions * log(1 - exp(-bloom.hashFunctions * bloom.items * bitBytes / inbox.bloom.bytes))), inbox.bloom.errorRate)',
+    expression: 'either(exp(bloom.hashFunctions * log(bloom.setShare)), inbox.bloom.errorRate)',
     note: 'The fraction of new messages mistaken for duplicates. It rises with the number of keys.',
   },
   'bloom.bytes': {

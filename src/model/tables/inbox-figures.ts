@@ -1,4 +1,4 @@
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 /** One row per message and handler, in any layout. */
@@ -33,11 +33,31 @@ export const inboxFigures = cite(sections.inbox, {
     expression: 'inbox.insertsPerSecond * workload.peakFactor',
     note: 'Inserts at the peak rate.',
   },
+  'inbox.straddlingRetries': step(
+    'retries that land in a later partition',
+    'msg/day',
+    'capped(horizon.producerRetry / inbox.arrivalPartition) * duplicates.producerRetry',
+  ),
+  'inbox.straddlingResends': step(
+    'resends that land in a later partition',
+    'msg/day',
+    'capped(horizon.upstream / inbox.arrivalPartition) * duplicates.upstreamResend',
+  ),
+  'inbox.straddlingRelays': step(
+    'relay resends that land in a later partition',
+    'msg/day',
+    'capped(horizon.outbox / inbox.arrivalPartition) * duplicates.outboxRelay',
+  ),
+  'inbox.straddlingRedeliveries': step(
+    'redeliveries that land in a later partition',
+    'msg/day',
+    'capped(either(horizon.redelivery, consumer.commitInterval) / inbox.arrivalPartition) * duplicates.hop2',
+  ),
   'inbox.straddlingDuplicates': {
     label: 'duplicates that cross a partition boundary',
     unit: 'msg/day',
     expression:
-      'total(capped(horizon.producerRetry / inbox.arrivalPartition) * duplicates.producerRetry, capped(horizon.upstream / inbox.arrivalPartition) * duplicates.upstreamResend, capped(horizon.outbox / inbox.arrivalPartition) * duplicates.outboxRelay, capped(either(horizon.redelivery, consumer.commitInterval) / inbox.arrivalPartition) * duplicates.hop2)',
+      'total(inbox.straddlingRetries, inbox.straddlingResends, inbox.straddlingRelays, inbox.straddlingRedeliveries)',
     note: 'With partitions by arrival time, a duplicate in the next partition is accepted. This upper bound uses the maximum delay of each cause.',
   },
   'inbox.bytesToday': {
@@ -66,6 +86,11 @@ export const inboxFigures = cite(sections.inbox, {
     note: 'The row size in the running store, including indexes and bloat.',
     source: sections.rowSize,
   },
+  'measured.rowSize': step(
+    'measured row with the added columns',
+    'B/row',
+    'measured.bytesPerRow + measured.addedBytesPerRow',
+  ),
   'measured.indexBytesPerRow': {
     label: 'measured index bytes per row',
     unit: 'B/row',

@@ -72,7 +72,7 @@ export const loadSettings = {
     label: 'maximum throughput at that flush time',
     unit: 'msg/s',
     expression:
-      'source.partitions * either(consumer.handlersPerPartition, 1) * messagePerPartition * inbox.messagesPerTransaction / (load.flushTime + inbox.messagesPerTransaction * batchedMessageTime)',
+      'run.onPartitions * inbox.messagesPerTransaction / (load.flushTime + inbox.messagesPerTransaction * batchedMessageTime)',
     note: 'Each handler of a partition waits for one commit at a time. This stands in for position.ceiling until effect.transactionTime is set.',
     source: sections.load,
   },

@@ -51,7 +51,7 @@ export const offsetFigures = cite(sections.offsets, {
     label: 'maximum throughput with stored offsets',
     unit: 'msg/s',
     expression:
-      'source.partitions * either(consumer.handlersPerPartition, 1) * messagePerPartition * either(inbox.messagesPerTransaction, 1) / (effect.transactionTime + load.addedMessages * batchedMessageTime)',
+      'run.onPartitions * either(inbox.messagesPerTransaction, 1) / (effect.transactionTime + load.addedMessages * batchedMessageTime)',
     note: 'Each handler of a partition runs one transaction at a time. A batch that the planner chose lengthens the stated transaction.',
   },
   'position.busyShare': {
@@ -113,7 +113,7 @@ function layOutOffsets({ profile }: TableContext): Layout {
 const declareFixed = (label: string, unit: Unit, value: string): FigureDeclaration => ({
   label,
   unit,
-  expression: `given(table.rows) * ${value}`,
+  expression: `ifGiven(table.rows, ${value})`,
   note: 'Offset rows are updated in place. They are never inserted or removed, and stay in the cache.',
   source: sections.offsets,
 });

@@ -1,5 +1,5 @@
 import { leasesRows, markedBy, markFrom } from '../delivery/relay.ts';
-import { cite, type Declarations } from '../formula/figure.ts';
+import { cite, type Declarations, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { choice, quantity } from '../inputs/profile.ts';
 import { findPayload } from '../schema/declared-table.ts';
@@ -9,9 +9,6 @@ import { type Store } from '../stores/store.ts';
 import { addStated, defineInsertTime, nameKey, readColumns } from './stated-columns.ts';
 import { chooseRowCleanup, type TableContext, type TableSpec } from './table.ts';
 
-/** A formula for the longest time that an event waits to be published. */
-const waits = 'longest(outbox.oldestUnpublished, outbox.restartTime, outbox.outage)';
-
 /** A formula for the duration of the longest transaction, during which dead rows cannot be reclaimed. */
 const openFor = 'either(outbox.longestTransaction, effect.longestTransaction)';
 
@@ -20,7 +17,7 @@ export const outboxFigures = cite(sections.outbox, {
   'outbox.insertsPerSecond': {
     label: 'outbox inserts',
     unit: 'row/s',
-    expression: 'outbox.present * workload.throughput * either(outbox.rowsPerEvent, 1) * rowPerMessage',
+    expression: 'when(outbox.present, workload.throughput * either(outbox.rowsPerEvent, 1) * rowPerMessage)',
     note: 'One row per event, written in the business transaction.',
   },
   'outbox.backlog': {
@@ -35,24 +32,43 @@ export const outboxFigures = cite(sections.outbox, {
     expression: 'workload.throughput * outbox.restartTime',
     note: 'The events written while the relay is down.',
   },
+  'outbox.longestWait': step(
+    'longest wait to be published',
+    's',
+    'longest(outbox.oldestUnpublished, outbox.restartTime, outbox.outage)',
+  ),
+  'outbox.unpublishedTime': step(
+    'time that a row is unpublished',
+    's',
+    'either(outbox.longestWait, outbox.deletesAtOnce ? usualPollInterval : absent)',
+  ),
+  'outbox.rowLife': step(
+    'time that a row is kept',
+    's',
+    'total(either(when(outbox.isUncleaned, oneYear), outbox.keptFor), outbox.unpublishedTime)',
+  ),
   'outbox.rows': {
     label: 'outbox rows',
     unit: 'row',
-    expression: `workload.throughput * total(either(outbox.isUncleaned * oneYear, outbox.keptFor), either(${waits}, (outbox.deletesAtOnce > 0 ? 1 : 0 / 0) * usualPollInterval)) * either(outbox.rowsPerEvent, 1) * rowPerMessage`,
+    expression: 'workload.throughput * outbox.rowLife * either(outbox.rowsPerEvent, 1) * rowPerMessage',
     note: 'Retained published rows plus unpublished rows. A row that is deleted on publishing waits for at least one poll.',
   },
+  'outbox.pollRate': step(
+    'polls per second of a polling relay',
+    '1',
+    'oneSecond * longest(workload.throughput / outbox.batch, either(outbox.relays, 1) / usualPollInterval)',
+  ),
   'outbox.pollsPerSecond': {
     label: 'relay polls per second',
     unit: '1',
-    expression:
-      'outbox.present * outbox.relayPolls * oneSecond * longest(workload.throughput / outbox.batch, either(outbox.relays, 1) / usualPollInterval)',
+    expression: 'when(outbox.present, outbox.relayPolls, outbox.pollRate)',
     note: 'One per full batch, and at least one per relay and second.',
     source: sections.load,
   },
   'outbox.statedBytesPerRow': {
     label: 'outbox bytes per row without a store model',
     unit: 'B/row',
-    expression: 'outbox.present * total(outbox.rowSize, outbox.payload)',
+    expression: 'when(outbox.present, total(outbox.rowSize, outbox.payload))',
     note: 'One row, including its index entries and payload.',
   },
   'outbox.cleanup.rowsAfterRestart': {
@@ -65,10 +81,15 @@ export const outboxFigures = cite(sections.outbox, {
 
 /** Overrides the formula for the RAM that the index needs. It applies to an outbox in a store with B-tree indexes. */
 export const outboxCache: Declarations = {
+  'table.unpublishedBytes': step(
+    'key index of the events that await vacuum',
+    'B',
+    'table.insertsPerSecond * total(outbox.oldestUnpublished, vacuumNaptime) * table.treeBytesPerRow',
+  ),
   'table.hotBytes': declareLoad(
     'RAM for the hot index',
     'B',
-    'given(table.leafPages) * shortest(table.touchedBytes, table.deletesAtOnce > 0 ? table.insertsPerSecond * total(outbox.oldestUnpublished, vacuumNaptime) * table.treeBytesPerRow : table.maxBytes)',
+    'ifGiven(table.leafPages, shortest(table.touchedBytes, table.deletesAtOnce ? table.unpublishedBytes : table.maxBytes))',
     'If rows are deleted on publishing, only those that wait for the relay or for removal count, not the backlog of an outage.',
   ),
 };
@@ -180,13 +201,13 @@ export const outboxTable: TableSpec = {
     'table.deadEntries': {
       label: 'dead entries per <table> index',
       unit: 'row',
-      expression: `((1 - outbox.heapOnlyUpdates) * outbox.updatesPerSecond + outbox.deletesPerSecond) * ${openFor}`,
+      expression: `(unless(outbox.heapOnlyUpdates, outbox.updatesPerSecond) + outbox.deletesPerSecond) * ${openFor}`,
       note: 'Deletes and non-HOT updates leave a dead entry in every PostgreSQL index. InnoDB leaves them only in the affected secondary indexes.',
     },
     'table.slot.walPerSecond': {
       label: 'WAL rate behind the replication slot',
       unit: 'B/s',
-      expression: 'outbox.slotted * outbox.databaseWal',
+      expression: 'when(outbox.slotted, outbox.databaseWal)',
       note: 'A slot retains the WAL of the whole database, not only of the outbox.',
     },
   }),

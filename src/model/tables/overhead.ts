@@ -37,7 +37,7 @@ export const overhead = {
   'overhead.transactionTime': {
     label: 'transaction time without dedup',
     unit: 's',
-    expression: 'overhead.isMeasured * (effect.transactionTime + load.addedMessages * batchedMessageTime)',
+    expression: 'when(overhead.isMeasured, effect.transactionTime + load.addedMessages * batchedMessageTime)',
     note: 'The basis of the throughput estimate. It requires effect.transactionTime and PostgreSQL.',
     source: sections.overhead,
   },

@@ -1,4 +1,4 @@
-import { cite, type FigureDeclaration } from '../formula/figure.ts';
+import { cite, type FigureDeclaration, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { type DerivedInput, type Profile, quantity } from '../inputs/profile.ts';
 
@@ -31,14 +31,11 @@ export const sharedKeys = {
   'inbox.lostHandlings': {
     label: 'handler runs lost to a shared key',
     unit: 'msg/day',
-    expression: 'inbox.sharedKeys * (workload.handlers - 1) * traffic.perDay',
+    expression: 'when(inbox.sharedKeys, (workload.handlers - 1) * traffic.perDay)',
     note: 'The first handler writes the key, and the others skip the message as a duplicate.',
     source: sections.limits,
   },
 } as const satisfies Record<string, FigureDeclaration>;
-
-/** The TTL of a key, if keys expire individually. */
-export const ownAge = 'either(window.withoutExpiry, window.configured * memory.expiresKeys)';
 
 /** The limits on the retention of a dedup store, each as a window. The shortest one applies. */
 export const retentionLimits = cite(sections.limits, {
@@ -51,7 +48,7 @@ export const retentionLimits = cite(sections.limits, {
   'memory.period': {
     label: 'length of a generation',
     unit: 's',
-    expression: 'either(inbox.generationPeriod, window.configured / memory.generations) * given(memory.generations)',
+    expression: 'ifGiven(memory.generations, either(inbox.generationPeriod, window.configured / memory.generations))',
     note: 'After this time a new filter or set is started and the oldest is dropped.',
   },
   'window.byGenerations': {
@@ -66,19 +63,22 @@ export const retentionLimits = cite(sections.limits, {
     expression: 'inbox.sizeLimit / (inbox.peakInsertsPerSecond * inbox.bytesPerRow)',
     note: 'The guaranteed retention at the peak rate.',
   },
+  'memory.fillsUp': step(
+    'full memory evicts or refuses keys',
+    '1',
+    'either(ifGiven(memory.leastKept, 1), memory.refuses)',
+  ),
   'memory.fits': {
     label: 'time to reach the memory limit',
     unit: 's',
-    expression:
-      'either(given(memory.leastKept), memory.refuses) * inbox.availableMemory / (inbox.insertsPerSecond * inbox.bytesPerRow)',
+    expression: 'when(memory.fillsUp, inbox.availableMemory / (inbox.insertsPerSecond * inbox.bytesPerRow))',
     note: 'How long the mean traffic takes to fill the available memory.',
   },
   'memory.evictsAfter': {
     label: 'mean age of evicted keys',
     unit: 's',
-    // 0 / 0 is NaN, which means absent.
     expression:
-      'given(memory.leastKept) * memory.fits * (memory.fits < window.requested * workload.peakFactor ? 1 : 0 / 0)',
+      'memory.fits < window.requested * workload.peakFactor ? ifGiven(memory.leastKept, memory.fits) : absent',
     note: 'Absent if the whole window fits in memory at the peak rate.',
   },
   'window.byEviction': {
@@ -90,26 +90,53 @@ export const retentionLimits = cite(sections.limits, {
   'memory.refusedShare': {
     label: 'writes rejected at the memory limit',
     unit: 'share',
-    expression: 'memory.refuses * positive(1 - memory.fits / window.requested)',
+    expression: 'when(memory.refuses, positive(1 - memory.fits / window.requested))',
     note: 'Without eviction, a new key fits only after an old one expires.',
   },
+  'window.byAge': step(
+    'age at which keys expire',
+    's',
+    'either(window.withoutExpiry, when(memory.expiresKeys, window.configured))',
+  ),
   'window.effective': {
     label: 'effective window',
     unit: 's',
-    expression: `shortest(${ownAge}, inbox.rowRetention, window.byCount, window.byGenerations, window.bySize, window.byEviction, producer.keyLifetime)`,
+    expression:
+      'shortest(window.byAge, inbox.rowRetention, window.byCount, window.byGenerations, window.bySize, window.byEviction, producer.keyLifetime)',
     note: 'How long a key is guaranteed to be retained at the peak rate. It is the shortest of all store limits and the key lifetime of the sender.',
   },
+  'window.meanByCount': step(
+    'mean life of a key under the count limit',
+    's',
+    '(1 + either(memory.keptByClear, 1)) / 2 * inbox.countLimit / workload.throughput',
+  ),
+  'window.meanBySize': step(
+    'mean life of a key under the size limit',
+    's',
+    'inbox.sizeLimit / (inbox.insertsPerSecond * inbox.bytesPerRow)',
+  ),
   'window.mean': {
     label: 'mean window',
     unit: 's',
-    expression: `shortest(${ownAge}, inbox.rowRetention, (1 + either(memory.keptByClear, 1)) / 2 * inbox.countLimit / workload.throughput, (memory.generations - 0.5) * memory.period, inbox.sizeLimit / (inbox.insertsPerSecond * inbox.bytesPerRow), memory.evictsAfter, producer.keyLifetime)`,
+    expression:
+      'shortest(window.byAge, inbox.rowRetention, window.meanByCount, (memory.generations - 0.5) * memory.period, window.meanBySize, memory.evictsAfter, producer.keyLifetime)',
     note: 'How long a key is retained on average, at the mean rate.',
   },
+  'memory.expiresAfter': step(
+    'age at which keys are removed',
+    's',
+    'either(when(inbox.isUncleaned, window.uncleaned), when(memory.expiresKeys, total(window.configured, inbox.lateness)))',
+  ),
+  'memory.keptFor': step(
+    'time that a key is kept',
+    's',
+    'shortest(memory.expiresAfter, inbox.rowRetention, memory.generations * memory.period, memory.fits)',
+  ),
   'memory.rows': {
     label: 'maximum keys retained',
     unit: 'row',
     expression:
-      'shortest(inbox.insertsPerSecond * shortest(either(inbox.isUncleaned * window.uncleaned, total(window.configured, inbox.lateness) * memory.expiresKeys), inbox.rowRetention, memory.generations * memory.period, memory.fits), inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
+      'shortest(inbox.insertsPerSecond * memory.keptFor, inbox.countLimit * rowPerMessage, inbox.sizeLimit / inbox.bytesPerRow)',
     note: 'The key count at the mean rate, with allowed lateness and all generations full.',
   },
   'memory.bytes': {
@@ -129,13 +156,24 @@ export const retentionLimits = cite(sections.limits, {
     label: 'maximum key lifetime',
     unit: 's',
     expression:
-      'either(memory.generations * memory.period, given(memory.keptByClear) * inbox.countLimit / workload.throughput, (2 - memory.leastKept) * memory.evictsAfter)',
+      'either(memory.generations * memory.period, window.ofCount, (2 - memory.leastKept) * memory.evictsAfter)',
     note: 'The age by which clearing, rotation or eviction has removed a key.',
   },
+  'memory.clearedShare': step(
+    'keys cleared before the longest delay',
+    'share',
+    'capped(positive(window.required - memory.surest) / (memory.longest - memory.surest))',
+  ),
+  'memory.evictedShare': step(
+    'keys evicted before the longest delay',
+    'share',
+    '1 - exp(-window.required / memory.evictsAfter)',
+  ),
   'memory.missedShare': {
     label: 'miss rate at the longest delay',
     unit: 'share',
-    expression: `window.required > ${ownAge} ? 1 : memory.leastKept <= 0 ? 1 - exp(-window.required / memory.evictsAfter) : either(capped(positive(window.required - memory.surest) / (memory.longest - memory.surest)), window.required <= window.effective ? 0 : 0 / 0)`,
+    expression:
+      'window.required > window.byAge ? 1 : memory.leastKept <= 0 ? memory.evictedShare : either(memory.clearedShare, window.required <= window.effective ? 0 : absent)',
     note: 'The probability that the key is gone when a duplicate arrives after the required window.',
   },
 });

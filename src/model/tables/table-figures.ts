@@ -1,4 +1,4 @@
-import { cite, type Declarations, type FigureDeclaration } from '../formula/figure.ts';
+import { cite, type Declarations, type FigureDeclaration, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 
 const compareWithMeasured = (estimate: string): Declarations => ({
@@ -11,22 +11,11 @@ const compareWithMeasured = (estimate: string): Declarations => ({
   },
 });
 
-const expiredRows =
-  'table.insertsPerSecond * either(table.droppedPartition, table.ttlLag, table.retention.interval, noTime)';
-
-const heldRows = '(table.peakRows + either(table.backlogRows, 0 * oneRow))';
-
-// `busiestDays` is the most traffic that can arrive in `table.heldDays`, in days of mean traffic. It adds whole weeks
-// at the mean rate, the remaining whole days at the weekday rate, and the last partial day at the peak rate.
-const weekday = 'shortest(workload.peakFactor, weekdayFactor)';
-const [days, daysOfWeeks] = ['floor(table.heldDays)', '7 * floor(table.heldDays / 7)'];
-const lastDay = `atMost((table.heldDays - ${days}) * workload.peakFactor, weekdayFactor)`;
-const busiestDays = `(${daysOfWeeks} + atMost((${days} - ${daysOfWeeks}) * ${weekday} + ${lastDay}, 7))`;
-
 const maxBytes: FigureDeclaration = {
   label: 'peak <table> size',
   unit: 'B',
-  expression: `(table.maxRows - (table.rowSizeIncludesExpired > 0 ? ${expiredRows} : 0 * oneRow)) * table.bytesPerRow * table.spaceFactor`,
+  expression:
+    '(table.rowSizeIncludesExpired ? table.maxRows - table.expiredRows : table.maxRows) * table.bytesPerRow * table.spaceFactor',
   note: 'The storage that the table needs at the peak rate and with a backlog, including room for a rehash or compaction.',
   source: sections.inbox,
 };
@@ -54,7 +43,7 @@ export const tableFigures = cite(sections.inbox, {
   'table.deletesPerSecond': {
     label: '<table> deletes',
     unit: 'row/s',
-    expression: 'table.deletesRows * table.insertsPerSecond',
+    expression: 'when(table.deletesRows, table.insertsPerSecond)',
     note: 'One delete per insert, or none with partitions or TTL.',
   },
   'table.writesPerSecond': {
@@ -63,16 +52,21 @@ export const tableFigures = cite(sections.inbox, {
     expression: 'table.insertsPerSecond + table.updatesPerSecond + table.deletesPerSecond',
     note: 'Inserts, updates and deletes at the mean rate.',
   },
+  'table.expiredRows': step(
+    'expired rows',
+    'row',
+    'table.insertsPerSecond * either(table.droppedPartition, table.ttlLag, table.retention.interval, noTime)',
+  ),
   'table.peakRows': {
     label: 'peak <table> rows',
     unit: 'row',
-    expression: `table.rows + ${expiredRows}`,
+    expression: 'table.rows + table.expiredRows',
     note: 'Expired rows remain until their partition is dropped, the TTL removes them or cleanup runs.',
   },
   'table.peakBytes': {
     label: '<table> size before cleanup',
     unit: 'B',
-    expression: '(table.rowSizeIncludesExpired > 0 ? table.rows : table.peakRows) * table.bytesPerRow',
+    expression: '(table.rowSizeIncludesExpired ? table.rows : table.peakRows) * table.bytesPerRow',
     note: 'Expired rows are counted once: in the row size or in the row count.',
   },
   'table.backlogRows': {
@@ -82,10 +76,12 @@ export const tableFigures = cite(sections.inbox, {
     note: 'The keys of a backlog are inserted late, so they also expire late.',
     isIntermediate: true,
   },
+  'table.heldRows': step('rows with a backlog', 'row', 'table.peakRows + either(table.backlogRows, 0 * oneRow)'),
   'table.maxRows': {
     label: 'most <table> rows',
     unit: 'row',
-    expression: `longest(${heldRows}, atMost(${heldRows} * workload.peakFactor, table.insertsPerSecond * oneDay))`,
+    expression:
+      'longest(table.heldRows, atMost(table.heldRows * workload.peakFactor, table.insertsPerSecond * oneDay))',
     note: "Rows that are kept for less than a day can all arrive at the peak rate, up to a day's traffic.",
     isIntermediate: true,
   },
@@ -93,14 +89,32 @@ export const tableFigures = cite(sections.inbox, {
   'table.heldDays': {
     label: 'days of traffic in the <table> rows',
     unit: '1',
-    expression: `${heldRows} / (table.insertsPerSecond * oneDay)`,
+    expression: 'table.heldRows / (table.insertsPerSecond * oneDay)',
     note: 'The window, the wait for cleanup and a backlog, at the mean rate.',
     isIntermediate: true,
   },
+  // Whole weeks come at the mean rate, the other whole days at the weekday rate, and the last part at the peak rate.
+  'table.weekDays': step('days in whole weeks', '1', '7 * floor(table.heldDays / 7)'),
+  'table.otherDays': step(
+    'traffic of the other whole days, in mean days',
+    '1',
+    '(floor(table.heldDays) - table.weekDays) * shortest(workload.peakFactor, weekdayFactor)',
+  ),
+  'table.lastDay': step(
+    'traffic of the last part of a day, in mean days',
+    '1',
+    'atMost((table.heldDays - floor(table.heldDays)) * workload.peakFactor, weekdayFactor)',
+  ),
+  'table.weekdayRows': step(
+    'rows on the busiest days',
+    'row',
+    '(table.weekDays + atMost(table.otherDays + table.lastDay, 7)) * table.insertsPerSecond * oneDay',
+  ),
   'table.weekdayBytes': {
     label: '<table> size on weekdays',
     unit: 'B',
-    expression: `longest(table.maxBytes, table.maxBytes + (${busiestDays} * table.insertsPerSecond * oneDay - table.maxRows) * table.bytesPerRow * table.spaceFactor)`,
+    expression:
+      'longest(table.maxBytes, table.maxBytes + (table.weekdayRows - table.maxRows) * table.bytesPerRow * table.spaceFactor)',
     note: 'The most traffic in that time: whole weeks at the mean rate, further days at that of a weekday, and the rest of a day at the peak.',
     isIntermediate: true,
   },
@@ -152,11 +166,16 @@ export const tableFigures = cite(sections.inbox, {
     note: 'The delete rate with no pause between batches.',
     source: sections.cleanup,
   },
+  'table.cleanup.fullRunRows': step(
+    'rows that a full run deletes',
+    'row',
+    'table.retention.workers * table.retention.batch * table.cleanup.batchesPerRun',
+  ),
   'table.cleanup.ceiling': {
     label: 'cleanup capacity',
     unit: 'row/s',
     expression:
-      'either(table.retention.workers * table.retention.batch * table.cleanup.batchesPerRun / longest(table.retention.interval, table.cleanup.fullRunTime), table.cleanup.ceilingBackToBack)',
+      'either(table.cleanup.fullRunRows / longest(table.retention.interval, table.cleanup.fullRunTime), table.cleanup.ceilingBackToBack)',
     note: 'The highest sustained delete rate. It must exceed the insert rate.',
     source: sections.cleanup,
   },
@@ -217,7 +236,7 @@ export const declareMeasuredSize = (estimate: FigureDeclaration): Declarations =
     label: 'bytes per row',
     unit: 'B/row',
     expression:
-      'table.leanBytesPerRow * capped((measured.bytesPerRow + measured.addedBytesPerRow) / inbox.leanBytesPerRow) + positive(measured.bytesPerRow + measured.addedBytesPerRow - inbox.leanBytesPerRow)',
+      'table.leanBytesPerRow * capped(measured.rowSize / inbox.leanBytesPerRow) + positive(measured.rowSize - inbox.leanBytesPerRow)',
     note: 'The measured size. What the rows hold beyond the estimate is kept in every other layout too.',
     source: sections.rowSize,
   },
@@ -236,7 +255,7 @@ export const comparisonFigures: Declarations = {
   'table.bytesPerRow': {
     label: 'bytes per row',
     unit: 'B/row',
-    expression: 'given(table.insertsPerSecond) * inbox.bytesPerRow',
+    expression: 'ifGiven(table.insertsPerSecond, inbox.bytesPerRow)',
     note: 'The row size of the inbox.',
     source: sections.inbox,
   },

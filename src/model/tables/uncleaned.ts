@@ -1,5 +1,5 @@
 import { markedBy, markFrom, publishesOnly } from '../delivery/relay.ts';
-import { cite } from '../formula/figure.ts';
+import { cite, step } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { type DerivedInput, type Profile } from '../inputs/profile.ts';
 import type { TableRole } from '../stores/store.ts';
@@ -57,18 +57,22 @@ export const uncleanedInputs = {
 };
 
 export const uncleanedFigures = cite(sections.window, {
+  'window.filledFor': step(
+    'time that the table has been filling',
+    's',
+    'either(inbox.measured.rows, inbox.rowsToday) / inbox.insertsPerSecond',
+  ),
   'window.uncleaned': {
     label: 'traffic in the uncleaned table in one year',
     unit: 's',
-    expression:
-      'either(inbox.isUncleaned, narrowCheck.isUncleaned) * total(oneYear, either(inbox.measured.rows, inbox.rowsToday) / inbox.insertsPerSecond)',
+    expression: 'when(either(inbox.isUncleaned, narrowCheck.isUncleaned), total(oneYear, window.filledFor))',
     note: 'A table without cleanup is sized for the rows of today and those of one more year.',
     isIntermediate: true,
   },
   'window.withoutExpiry': {
     label: 'least window of keys that never expire',
     unit: 's',
-    expression: 'inbox.isUncleaned * longest(window.uncleaned, window.default)',
+    expression: 'when(inbox.isUncleaned, longest(window.uncleaned, window.default))',
     note: 'Such a key outlasts every delay that has a bound.',
     isIntermediate: true,
   },

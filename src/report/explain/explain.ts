@@ -37,7 +37,8 @@ export function renderExplanationText({ plan, id, full }: ExplainRequest, layout
 /** Lists every metric of a plan with its value, grouped by the first part of its id. Ends with a line break. */
 function renderFigureList(plan: Plan, layout: Layout): string {
   const sections = new Map<string, Cell[][]>();
-  for (const { id, label } of plan.figures.values()) {
+  for (const { id, label, isStep } of plan.figures.values()) {
+    if (isStep) continue;
     const section = id.split('.')[0] ?? id;
     const row: Cell[] = [{ code: id }, withExactAmounts(amountOf(plan, id) ?? ''), label];
     sections.set(section, [...(sections.get(section) ?? []), row]);

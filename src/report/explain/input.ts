@@ -71,7 +71,7 @@ function describeOrigin({ written, origin }: ResolvedInput): string {
 export function listMetricsUsing(plan: Plan, path: string): readonly SheetFigure[] {
   const derived = [...derivedInputs].flatMap(([name, { from }]) => (from.some((key) => key === path) ? [name] : []));
   const names = new Set([path, ...derived]);
-  return sheetFor(plan.profile).figures.filter(({ reads }) => reads.some((name) => names.has(name)));
+  return sheetFor(plan.profile).figures.filter(({ reads, isStep }) => !isStep && reads.some((name) => names.has(name)));
 }
 
 /**

@@ -10,7 +10,7 @@ import {
   declareThroughput,
   designMetrics,
   type FigureDeclaration,
-  listKnownFigures,
+  listMetricIds,
   listTableFormulas,
   media,
   metricOf,
@@ -32,7 +32,8 @@ const introduction = `# Formulas
 Every number in a plan is a metric defined on this page. A name in an expression refers to another metric, a profile input
 or a constant. \`dedup-planner explain METRIC\` shows a formula with its values and the origin of each input.
 
-An intermediate formula is a step towards other metrics. Its id can change in any release, so a budget cannot name it.
+An intermediate formula leads to other metrics. Its id can change in any release, so a budget cannot name it. A row in
+italics is such a formula that only names a part of the next ones; JSON leaves it out.
 
 A metric is absent if a value that it uses is absent, unless one of these functions handles it.
 
@@ -41,8 +42,16 @@ A metric is absent if a value that it uses is absent, unless one of these functi
 | \`total\`, \`longest\`, \`shortest\` | sum, maximum or minimum of the arguments that are present |
 | \`atMost\` | the first argument, limited to the second if that is present |
 | \`either\` | first argument that is present |
-| \`given\` | 1 if the argument is present, otherwise absent |
 | \`finite\` | the argument, or absent if it has no bound |
+
+A flag is 1, 0 or absent, and a comparison is 1 or 0. \`a ? b : c\` is c if a is 0 or absent. The following conditions
+are absent if any of their arguments is.
+
+| condition | result |
+| --- | --- |
+| \`when(flag, x)\` | x if the flag is 1, otherwise 0 |
+| \`unless(flag, x)\` | x if the flag is 0, otherwise 0 |
+| \`ifGiven(a, b, x)\` | x |
 
 \`positive\` raises a negative value to 0, and \`capped\` limits a value to 1. \`firstTouches(x)\` is (1 − e^−x) ÷ x, and
 \`lambertW\` is the inverse of w × e^w.`;
@@ -66,7 +75,9 @@ export function renderFormulaPage(): string {
   const groupOf = (name: string | undefined): Declarations =>
     Object.fromEntries(Object.entries(commonFigures).filter(([id]) => id.startsWith(`${name}.`)));
   const anyTable = { ...plainTable, key: 'table', bindings: {} };
-  const onMachine = [...listKnownFigures().keys()].filter((id) => id.startsWith('provision.table.')).map(codeSpan);
+  const onMachine = listMetricIds()
+    .filter((id) => id.startsWith('provision.table.'))
+    .map(codeSpan);
   const parts = [
     introduction,
     ...[...groups].flatMap((name) => section(`## ${name}`, groupOf(name))),
@@ -119,14 +130,14 @@ function listMetrics(spec: TableSpec): string {
   const names = new Set([...Object.keys(spec.bindings), ...formulas.map((name) => name.slice('table.'.length))]);
   const ids = [...names].flatMap((name) => {
     const id = metricOf(spec, name);
-    if (!listKnownFigures().has(id) && !(name in spec.bindings)) return [];
+    if (!listMetricIds().includes(id) && !(name in spec.bindings)) return [];
     return `.${id}`.endsWith(`.${name}`) ? codeSpan(id) : `${codeSpan(id)} (${codeSpan(name)})`;
   });
   return `**${markdownText(spec.label)}**: ${ids.join(', ')}`;
 }
 
 function listDesignMetrics({ key, name }: (typeof allDesigns)[number]): readonly string[] {
-  const ids = [...listKnownFigures().keys()].filter((id) => id.startsWith(`design.${key}.`));
+  const ids = listMetricIds().filter((id) => id.startsWith(`design.${key}.`));
   return ids.length === 0 ? [] : [`**${markdownText(name)}**: ${ids.map(codeSpan).join(', ')}`];
 }
 
@@ -145,16 +156,18 @@ function designTables(): readonly string[] {
 }
 
 function table(figures: readonly Entry[]): string {
-  const rows = figures.map(
-    ([id, { unit, expression, note, source, isIntermediate }]) =>
-      `| ${codeSpan(id)}${isIntermediate === true ? ' (intermediate)' : ''} | ${unit} | ${codeSpan(expression)} | ${markdownText(note)} (${markdownText(source)}) |`,
+  const rows = figures.map(([id, { unit, expression, note, source, isIntermediate, isStep }]) =>
+    isStep
+      ? `| _${codeSpan(id)}_ | ${unit} | ${codeSpan(expression)} | |`
+      : `| ${codeSpan(id)}${isIntermediate === true ? ' (intermediate)' : ''} | ${unit} | ${codeSpan(expression)} | ${markdownText(note)} (${markdownText(source)}) |`,
   );
   return ['| metric | unit | expression | meaning and source |', '| --- | --- | --- | --- |', ...rows].join('\n');
 }
 
 function constantTable(): string {
   const rows = Object.entries(constants).map(
-    ([name, { value, unit, note }]) => `| ${codeSpan(name)} | ${printQuantity(value, unit)} | ${markdownText(note)} |`,
+    ([name, { value, unit, note }]) =>
+      `| ${codeSpan(name)} | ${Number.isNaN(value) ? '' : printQuantity(value, unit)} | ${markdownText(note)} |`,
   );
   return ['| constant | value | meaning |', '| --- | --- | --- |', ...rows].join('\n');
 }
