@@ -81,10 +81,13 @@ const restrictions = [
  * @param {string} directory
  * @param {string} target
  */
-function matchImport(directory, target) {
+function matchImports(directory, target) {
   const path = posix.relative(directory, target);
+  // The thresholds of the decision import nothing, and some are defaults of inputs or constants of formulas.
+  if (target === 'model/recommend' && directory.startsWith('model/'))
+    return { group: [`${path}/**`, `!${path}/thresholds.ts`] };
   const escaped = (path.startsWith('..') ? path : `./${path}`).replaceAll('.', '\\.');
-  return target === 'model' ? `^${escaped}/[^/]+$` : `^${escaped}/`;
+  return { regex: target === 'model' ? `^${escaped}/[^/]+$` : `^${escaped}/` };
 }
 
 /**
@@ -98,7 +101,7 @@ function restrictImports(directory, folder) {
     ...later
       .filter((target) => target !== folder)
       .map((target) => ({
-        regex: matchImport(directory, target),
+        ...matchImports(directory, target),
         message: `${folder} must not import from ${target}. See scripts/lint/import-order.mjs.`,
       })),
     ...restrictions.flatMap(({ in: appliesIn, ...pattern }) => (appliesIn(folder) ? [pattern] : [])),

@@ -44,7 +44,7 @@ const forbidden = [
   ['src/model/a.ts', value('mysql2/promise')],
   ['src/model/tables/a.ts', value('../designs/index.ts')],
   ['src/model/formula/a.ts', type('../inputs/profile.ts')],
-  ['src/model/cost/a.ts', value('../recommend/decide.ts')],
+  ['src/model/cost/a.ts', value('../recommend/ranking.ts')],
   ['src/model/rules/a.ts', value('../index.ts')],
   ['src/model/stores/a.ts', value('pg')],
   ['src/model/rules/a.ts', value('valibot')],

@@ -12,7 +12,7 @@ export type Passage = 'all' | 'none' | { readonly within: readonly DedupWindow[]
 
 /** The owner of each window, as it appears in the ids of the duplicates that it misses. */
 const windowOwners = { 'window.effective': 'Inbox', 'keys.window': 'Provider', 'broker.window': 'Broker' } as const;
-type DedupWindow = keyof typeof windowOwners;
+export type DedupWindow = keyof typeof windowOwners;
 
 /** Builds the formula for the maximum delay of the duplicates that the daily count of a cause includes. */
 function expressDelay(cause: DuplicateCause): string {

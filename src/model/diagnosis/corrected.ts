@@ -1,5 +1,6 @@
 import { toValues } from '../capacity/cure.ts';
-import { type Configuration, reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
+import type { Configuration } from '../recommend/sizing.ts';
 import type { Correction } from '../results/cure.ts';
 import type { Finding } from '../results/finding.ts';
 import type { CorrectedPlan } from '../results/plan.ts';

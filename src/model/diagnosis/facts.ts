@@ -9,8 +9,9 @@ import { type Design, type DesignContext, usesWindow } from '../designs/design.t
 import { constants } from '../formula/constants.ts';
 import { choice, flag, isOpen, type Profile, type Values } from '../inputs/profile.ts';
 import { canRun } from '../recommend/alternative.ts';
-import { type Configuration, configureFor, reconfigure } from '../recommend/configuration.ts';
-import { listAdvisable } from '../recommend/decide.ts';
+import { configureFor, reconfigure } from '../recommend/decision.ts';
+import type { Configuration } from '../recommend/sizing.ts';
+import { listAdvisable } from '../recommend/candidates.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { competesWithPartitions, coversDelays } from '../recommend/time-partitions.ts';
 import type { RuleContext } from '../rules/rule.ts';

@@ -10,7 +10,7 @@ import { once } from '../evaluation/once.ts';
 import { inputAt } from '../inputs/index.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
 import { chooseInterval } from '../recommend/time-partitions.ts';
 import type { Correction, Cure } from '../results/cure.ts';
 import { type Finding } from '../results/finding.ts';

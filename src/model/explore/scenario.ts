@@ -8,10 +8,11 @@ import { findDependents } from '../formula/dependencies.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignIdentity, DesignName } from '../results/named-design.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
+import { challengers } from '../recommend/candidates.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
-import { configure, reopen } from '../recommend/configuration.ts';
+import { configure } from '../recommend/decision.ts';
+import { reopen } from '../recommend/restate.ts';
 import { chooseScale } from '../recommend/scale.ts';
-import { allowsPartitions } from '../recommend/time-partitions.ts';
 import type { Level } from '../results/finding.ts';
 import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
@@ -90,8 +91,8 @@ export class Scenario extends Variation {
       missing: [],
       choice: () => this.#choose(),
     };
-    const { recommended, selected, stated, requested } = this.#choose();
-    const key = `${recommended.key} ${selected.key} ${stated?.input} ${requested?.input} ${requested?.design.key}`;
+    const { recommended, selected, stated } = this.#choose();
+    const key = `${recommended.key} ${selected.key} ${stated?.input} ${stated?.next?.input} ${stated?.next?.design.key}`;
     const possible = this.#findings.get(key) ?? this.#possibleFindings(context);
     this.#findings.set(key, possible);
     return possible
@@ -149,8 +150,8 @@ export function prepareScenarios(
   };
   return (...values) => {
     const unscaled = evaluate({}, values);
-    if (allowsPartitions(profile) || unscaled.assumesCounts()) {
-      // The assumed counts and the choice of partitions vary with the values, so this scenario is not cached.
+    if (challengers.some(({ appliesTo }) => appliesTo(profile)) || unscaled.assumesCounts()) {
+      // The assumed counts and the winning candidate vary with the values, so this scenario is not cached.
       const scenario = new Scenario(configure(unscaled.profile).context.profile, [], sheetOf);
       scenario.evaluate();
       return scenario;

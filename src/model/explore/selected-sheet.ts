@@ -11,7 +11,7 @@ import { type Evaluate, readResult, type Sheet, type SheetFigure } from '../form
 import { inputPaths } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
-import { narrowToProducer } from '../recommend/configuration.ts';
+import { narrowToProducer } from '../recommend/restate.ts';
 import { type Design } from '../designs/design.ts';
 import { type HeadlineId, headlineIds, isHeadlineId } from '../results/headline.ts';
 import { headlineDeclarations, toSource } from '../plan/headline.ts';

@@ -2,7 +2,7 @@ import type { Unit } from '../../units/index.ts';
 import { once } from '../evaluation/once.ts';
 import { Variation } from '../evaluation/variation.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { configure } from '../recommend/configuration.ts';
+import { configure } from '../recommend/decision.ts';
 import type { FigureRange } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';

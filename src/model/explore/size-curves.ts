@@ -6,7 +6,8 @@ import { isStated, type Profile, quantity, withValues } from '../inputs/profile.
 import type { ComparedDesign } from '../plan/compared-design.ts';
 import { measureFilter, measureTables, toSource } from '../plan/headline.ts';
 import { plan, unprinted } from '../plan/plan.ts';
-import { type Configuration, configure, reconfigure } from '../recommend/configuration.ts';
+import { configure, reconfigure } from '../recommend/decision.ts';
+import type { Configuration } from '../recommend/sizing.ts';
 import { deployDesign } from '../recommend/deployment.ts';
 import type { Plan } from '../results/plan.ts';
 import { findFirstChange } from './first-change.ts';

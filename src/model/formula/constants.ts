@@ -1,3 +1,4 @@
+import { smallUniqueKey } from '../recommend/thresholds.ts';
 import { innodbConstants } from './innodb-constants.ts';
 import { loadConstants } from './load-constants.ts';
 import { type Constant, storeConstants } from './store-constants.ts';
@@ -29,8 +30,8 @@ export const constants = {
   },
   indexEntryOverhead: { value: 15, unit: 'B/row', note: 'header, row pointer and padding of a B-tree entry' },
   randomIndexFill: { value: 0.69, unit: 'share', note: 'mean fill of B-tree pages under random inserts, ln 2' },
-  smallUniqueKey: { value: 20e9, unit: 'B', note: 'size limit of a small unique key' },
-  smallUniqueKeyRate: { value: 300, unit: 'row/s', note: 'insert limit of a small unique key' },
+  smallUniqueKey: { value: smallUniqueKey.bytes, unit: 'B', note: 'size limit of a small unique key' },
+  smallUniqueKeyRate: { value: smallUniqueKey.insertRate, unit: 'row/s', note: 'insert limit of a small unique key' },
   weekdayFactor: {
     value: 1.25,
     unit: '1',

@@ -137,11 +137,11 @@ function apply(operator: string, a: Term, b?: Term): Term {
 }
 
 /** The arithmetic that applied: one branch of each choice, without absent terms, zero terms and factors of 1. */
-export function simplify(syntax: Syntax, read: (name: string) => Operand): Term {
+export function simplify(syntax: Syntax, read: (name: string) => Operand | Term): Term {
   if (typeof syntax === 'string') {
     if (/^\d/.test(syntax)) return toTerm(Number(syntax));
-    const operand = read(syntax);
-    return { operand, value: operand.value };
+    const found = read(syntax);
+    return 'unit' in found ? { operand: found, value: found.value } : found;
   }
   const {
     operator,

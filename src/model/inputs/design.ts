@@ -1,4 +1,5 @@
 import { designChoices } from '../../generated/design-choices.ts';
+import { smallInbox } from '../recommend/thresholds.ts';
 import type { InputDeclaration } from './input.ts';
 
 /** The design to review, and the limits up to which the simplest design is recommended. */
@@ -48,7 +49,7 @@ export const design = {
     label: 'size limit of a small inbox',
     note: 'Up to this size and inbox.small.insertRate, a plain inbox table is preferred to designs with more parts. A value below 20 GB also lowers the limit of a unique key on inserted rows.',
     example: '50 GB',
-    default: '100 GB',
+    default: smallInbox.bytes,
   },
   'inbox.small.insertRate': {
     kind: 'quantity',
@@ -56,6 +57,6 @@ export const design = {
     label: 'insert limit of a small inbox',
     note: 'Up to this mean insert rate and inbox.small.bytes, a plain inbox table is preferred to designs with more parts.',
     example: '500/s',
-    default: '1000/s',
+    default: smallInbox.insertRate,
   },
 } as const satisfies Record<string, InputDeclaration>;

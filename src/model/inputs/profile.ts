@@ -187,10 +187,10 @@ export interface Profile {
   /** The bytes per inbox row of an index that a fix adds. The sizes under `inbox.measured` do not include them. */
   readonly addedBytesPerRow?: number;
   /**
-   * The planner has found that time partitions beat the best design without them. Finding that takes a bill for each,
-   * so it is done once, and every later choice of a design for this profile follows it.
+   * The id of the challenger that has won the decision, such as time partitions. Finding it takes a bill for each
+   * candidate, so it is done once, and every later choice of a design for this profile follows it.
    */
-  readonly prefersPartitions?: boolean | undefined;
+  readonly challenger?: string | undefined;
   /** The inherited budget lists that the profile's own `budgets` replaced. */
   readonly replacedBudgets?: readonly ResolvedInput[];
   /** Queues and consumers of other brokers in the configuration files; absent if there are none. */

@@ -11,7 +11,8 @@ import {
 import { hasDedupTable } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
 import { evaluateProfile } from '../evaluation/evaluation.ts';
-import { configureFor, restate } from '../recommend/configuration.ts';
+import { configureFor } from '../recommend/decision.ts';
+import { restate } from '../recommend/restate.ts';
 import { estimateBill } from '../recommend/price.ts';
 import { type Headline, headlineIds } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';

@@ -20,7 +20,7 @@ import { planCorrected } from './plan.ts';
 export interface DesignComparison {
   readonly rows: readonly ComparedDesign[];
   /** The row of what to build: the user's design if it is correct, and otherwise the recommended one. */
-  readonly advised: ComparedDesign | undefined;
+  readonly toBuild: ComparedDesign | undefined;
   /** Correct alternatives that save too little for a row. */
   readonly unlisted: readonly ComparedDesign[];
   /** The column by which the designs are compared, besides their size. */
@@ -142,7 +142,7 @@ const comparisons = new WeakMap<Plan, DesignComparison>();
 
 function buildComparison(stated: Plan): DesignComparison {
   if (publishesOnly(stated.profile))
-    return { rows: [], advised: undefined, unlisted: [], load: chooseLoad(stated, []) };
+    return { rows: [], toBuild: undefined, unlisted: [], load: chooseLoad(stated, []) };
   const fixed = planCorrected(stated) ?? stated;
   const before = createSide(stated, false);
   const after = fixed === stated ? before : createSide(fixed, true);
@@ -178,10 +178,10 @@ function buildComparison(stated: Plan): DesignComparison {
   const kept = keepsOwnDesign(stated)
     ? distinct.find((row) => row.design === selected && row.plan === fixed)
     : undefined;
-  const advised = kept ?? distinct.find(({ isRecommended }) => isRecommended);
-  const rows = addCoveringInbox(after, [...withContenders, ...listShortened(after, withContenders)], advised).map(
-    (row) => (row === advised ? row : planOwnInterval(row)),
+  const toBuild = kept ?? distinct.find(({ isRecommended }) => isRecommended);
+  const rows = addCoveringInbox(after, [...withContenders, ...listShortened(after, withContenders)], toBuild).map(
+    (row) => (row === toBuild ? row : planOwnInterval(row)),
   );
   const unlisted = contenders.filter((row) => !listed.includes(row));
-  return { rows: [...filters, ...rows], advised, unlisted, load: chooseLoad(fixed, rows) };
+  return { rows: [...filters, ...rows], toBuild, unlisted, load: chooseLoad(fixed, rows) };
 }

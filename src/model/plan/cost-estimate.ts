@@ -15,7 +15,7 @@ import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
 import { GiB, isDatabaseServer, type Price, type Pricing } from '../inputs/prices.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { configure } from '../recommend/configuration.ts';
+import { configure } from '../recommend/decision.ts';
 import type { CostEstimate, CostLine, PriceSource, Unpriced } from '../results/bill.ts';
 import { components, knownOrNull } from '../results/cost.ts';
 import { once } from '../evaluation/once.ts';

@@ -4,17 +4,17 @@ import { hasTable } from '../designs/design.ts';
 import { type ComparedDesign, isPartitioned, measureWith, type Side } from './compared-design.ts';
 
 /**
- * If stored offsets are advised and every inbox in the comparison misses duplicates, adds one with a longer window that
+ * If stored offsets are to be built and every inbox in the comparison misses duplicates, adds one with a longer window that
  * misses none. Offsets catch replays without a window, so no fix lengthens that of the inbox.
  * @param side the plan whose inboxes are compared: either as stated or with its fixes
  */
 export function addCoveringInbox(
   side: Side,
   rows: readonly ComparedDesign[],
-  advised: ComparedDesign | undefined,
+  toBuild: ComparedDesign | undefined,
 ): readonly ComparedDesign[] {
   const inboxes = rows.filter(({ design, isFixed }) => hasTable(design, 'keys') && isFixed === side.isFixed);
-  if (!advised || !hasTable(advised.design, 'offsets') || inboxes.some(({ misses }) => misses.length === 0))
+  if (!toBuild || !hasTable(toBuild.design, 'offsets') || inboxes.some(({ misses }) => misses.length === 0))
     return rows;
   const usable = inboxes.filter(({ isOwn, misses }) => !isOwn && misses.every(({ kind }) => kind === 'late'));
   const short = usable.find(isPartitioned) ?? usable[0];

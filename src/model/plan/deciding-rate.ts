@@ -4,7 +4,7 @@ import { designOf } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { bisect } from '../evaluation/intervals.ts';
 import { findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
 import { allowsPartitions, competesWithPartitions } from '../recommend/time-partitions.ts';
 import type { FlipPoint, Plan } from '../results/plan.ts';
 import { isPartitioned } from './compared-design.ts';

@@ -6,7 +6,7 @@ import { runRules, tryChange } from '../diagnosis/change.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, type Profile, quantity, type Values } from '../inputs/profile.ts';
 import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
-import { configureFor } from '../recommend/configuration.ts';
+import { configureFor } from '../recommend/decision.ts';
 import { batchInput } from '../recommend/scale.ts';
 import { chooseInterval } from '../recommend/time-partitions.ts';
 import type { Correction } from '../results/cure.ts';
@@ -89,11 +89,11 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
 }
 
 /**
- * Finds the change to the advised design that saves most, if any saving is large.
+ * Finds the change to the design to build that saves most, if any saving is large.
  * @param taken input values that the summary already suggests elsewhere. These inputs are not suggested again.
  */
 export function findLargeSaving(comparison: DesignComparison, taken: Values = {}): LargeSaving | undefined {
-  const { rows, advised: row, load } = comparison;
+  const { rows, toBuild: row, load } = comparison;
   if (row === undefined) return undefined;
   const { design, plan } = row;
   const interval = findIntervalSaving(row, load);

@@ -1,7 +1,7 @@
 import { nameDesign } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { choice, type Profile } from '../inputs/profile.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
 import type { QueueAlternative } from '../results/plan.ts';
 
 /** The recommendation for the same workload on a queue; undefined if the profile names its broker or has a queue. */

@@ -17,9 +17,11 @@ import { assumedBy, inboxWindowLimit, judgeHorizons, unprotectedBy, withAssumpti
 import { checkDedupTableWindow, listMissingDelays } from '../evaluation/dedup-table-window.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { designToBuild } from '../recommend/choice.ts';
-import { type Configuration, configure, restate } from '../recommend/configuration.ts';
-import { decide } from '../recommend/decide.ts';
+import { chooseToBuild, describesToday, designToBuild } from '../recommend/choice.ts';
+import { configure } from '../recommend/decision.ts';
+import { restate } from '../recommend/restate.ts';
+import type { Configuration } from '../recommend/sizing.ts';
+import { decide } from '../recommend/ranking.ts';
 import { compareDeployed } from '../recommend/deployment.ts';
 import { listDecisions } from '../recommend/parameters.ts';
 import { reviewDesign } from '../recommend/review.ts';
@@ -78,13 +80,9 @@ export const planBriefly = (profile: Profile): Plan => plan(profile, unprinted);
  */
 export function planToBuild(planned: Plan): Plan {
   const { profile, review } = planned;
-  if (review?.input !== 'practices.reliesOn' && review?.input !== 'practices.marker') return planned;
+  if (!describesToday(review?.input)) return planned;
   const configuration = configure(profile);
-  const choice = {
-    ...configuration.choice,
-    stated: configuration.choice.requested,
-    selected: designToBuild(configuration.choice),
-  };
+  const choice = chooseToBuild(configuration.choice);
   const built = describePlan(profile, { ...configuration, choice }, { details: false });
   // The problems to report are still those of the service as stated.
   return { ...built, findings: planned.findings };

@@ -22,7 +22,7 @@ import { findKeyPlace } from '../designs/key-place.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { isDatabaseServer } from '../inputs/prices.ts';
 import { quantity, withValues } from '../inputs/profile.ts';
-import { narrowToProducer } from '../recommend/configuration.ts';
+import { narrowToProducer } from '../recommend/restate.ts';
 import { deployDesign } from '../recommend/deployment.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
 import { batchInput } from '../recommend/scale.ts';

@@ -26,7 +26,7 @@ import { contextOf } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { findOwningLibrary, flag, isOpen, applies } from '../inputs/profile.ts';
 import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
 import type { Plan } from '../results/plan.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
@@ -70,8 +70,8 @@ interface Subject {
   /** The plan of the profile as stated, without fixes. */
   readonly stated: Plan;
   /** The design to build: the user's own (`isOwn`) if it is correct, and otherwise the recommended one. */
-  readonly advised: ComparedDesign;
-  /** The designs that could replace `advised`: first those that miss the fewest kinds of duplicates, then by cost. */
+  readonly toBuild: ComparedDesign;
+  /** The designs that could replace `toBuild`: first those that miss the fewest kinds of duplicates, then by cost. */
   readonly rivals: readonly ComparedDesign[];
   /** What designs are compared by, besides their size: the bill, the dedup cost, IOPS or writes. */
   readonly load: LoadMeasure;
@@ -94,7 +94,7 @@ function askForProviderKey(subject: Subject): Question | undefined {
   if (!applies(profile, input) || profile.inputs.has(input)) return undefined;
   // The key has to outlast only the retries of the outbox, which fit into a day.
   if (findLaterCall(profile))
-    return listConsumerOutbox(profile, subject.advised.design).length > 0
+    return listConsumerOutbox(profile, subject.toBuild.design).length > 0
       ? ask(subject, 'provider-key', { [input]: SECONDS.day })
       : undefined;
   // Suggest the required window only if it is at least a day. A shorter one covers only timeouts, and not redrives.
@@ -104,8 +104,8 @@ function askForProviderKey(subject: Subject): Question | undefined {
 }
 
 function askForUniqueKey(subject: Subject): Question | undefined {
-  const { advised, stated } = subject;
-  if (advised.isOwn || advised.design.tables.length === 0 || !insertsRow(stated)) return undefined;
+  const { toBuild, stated } = subject;
+  if (toBuild.isOwn || toBuild.design.tables.length === 0 || !insertsRow(stated)) return undefined;
   return ask(subject, 'unique-key', { design: 'natural-idempotence' }, ({ design }) => design.hasUniqueRow === true);
 }
 
@@ -135,16 +135,16 @@ const awaitsEventTime = ({ profile }: Plan): boolean =>
 
 /** Offers the recommended design in place of the user's own, if it is clearly cheaper. */
 function askForCheaperRow(subject: Subject): Question | undefined {
-  const { stated, advised, rivals, load } = subject;
+  const { stated, toBuild, rivals, load } = subject;
   // If the stated window of the dedup table is longer than needed, the summary's "Saving" line suggests a shorter one.
-  if (hasDedupTable(advised.design) && findLeastDedupTableWindow(stated.profile, advised.design) !== undefined)
+  if (hasDedupTable(toBuild.design) && findLeastDedupTableWindow(stated.profile, toBuild.design) !== undefined)
     return undefined;
   const row = rivals.find(({ isRecommended }) => isRecommended);
-  if (row === undefined || !isClearlyCheaper(row, advised, load)) return undefined;
-  if (advised.design === findPlainInbox(stated.profile) && isInboxEnough(contextOf(stated.profile), row.design))
+  if (row === undefined || !isClearlyCheaper(row, toBuild, load)) return undefined;
+  if (toBuild.design === findPlainInbox(stated.profile) && isInboxEnough(contextOf(stated.profile), row.design))
     return undefined;
   // The plan of the other design would offer the user's partitions again.
-  if (needsEventTime(advised) && awaitsEventTime(stated)) return undefined;
+  if (needsEventTime(toBuild) && awaitsEventTime(stated)) return undefined;
   // Another input, such as a declared table, can keep the name from selecting this design.
   const question = ask(subject, 'cheaper-row', listRowValues(stated, row), ({ design }) =>
     haveSameTables(design, row.design),
@@ -154,18 +154,18 @@ function askForCheaperRow(subject: Subject): Question | undefined {
 
 /** Asks whether a resend keeps its event time, if the planner would then recommend time partitions. */
 function askForEventTime(subject: Subject): Question | undefined {
-  const { stated, advised, rivals } = subject;
+  const { stated, toBuild, rivals } = subject;
   const row = rivals.find((each) => isPartitioned(each) && needsEventTime(each));
   // Partitions that the user runs rest on the answer already.
-  if (row === undefined || needsEventTime(advised) || !awaitsEventTime(stated)) return undefined;
-  const values = advised.isOwn ? { ...stableEventTime, ...listRowValues(stated, row) } : stableEventTime;
+  if (row === undefined || needsEventTime(toBuild) || !awaitsEventTime(stated)) return undefined;
+  const values = toBuild.isOwn ? { ...stableEventTime, ...listRowValues(stated, row) } : stableEventTime;
   const question = ask(subject, 'stable-event-time', values, isPartitioned);
   return question && { ...question, row };
 }
 
-function tryLateResends({ stated, advised }: Subject): Pick<Question, 'otherwise'> {
+function tryLateResends({ stated, toBuild }: Subject): Pick<Question, 'otherwise'> {
   const seconds = constants.usualWindow.value;
-  if (advised.isOwn || advised.reach.resends >= seconds) return {};
+  if (toBuild.isOwn || toBuild.reach.resends >= seconds) return {};
   const design = reconfigure(stated.profile, { 'producer.upstreamHorizon': seconds }).choice.recommended;
   return hasTable(design, 'keys') ? { otherwise: { seconds, design } } : {};
 }
@@ -175,17 +175,17 @@ function tryLateResends({ stated, advised }: Subject): Pick<Question, 'otherwise
  * cheaper: ten minutes for a dedup table, and one hour for a data warehouse that deduplicates with MERGE.
  */
 function askForResendDelay(subject: Subject): Question | undefined {
-  const { stated, advised } = subject;
+  const { stated, toBuild } = subject;
   const { profile } = stated;
   if (!hasUnknownResends(profile)) return undefined;
-  if (hasDedupTable(advised.design)) {
-    const isLeast = advised.reach.resends <= (stated.figures.get('narrowCheck.safeWindow')?.value ?? 0);
+  if (hasDedupTable(toBuild.design)) {
+    const isLeast = toBuild.reach.resends <= (stated.figures.get('narrowCheck.safeWindow')?.value ?? 0);
     if (isLeast || !isOpen(profile, dedupTableWindowPath)) return undefined;
     const question = ask(subject, 'resend-delay', { 'producer.upstreamHorizon': constants.leastResendDelay.value });
     return question && { ...question, ...tryLateResends(subject) };
   }
   const context = contextOf(profile);
-  if (!limitsResends(context) || advised.design.tables.length > 0 || !isOpen(profile, 'inbox.window')) return undefined;
+  if (!limitsResends(context) || toBuild.design.tables.length > 0 || !isOpen(profile, 'inbox.window')) return undefined;
   const window = chooseWindow(context, [{ id: 'upstream', seconds: SECONDS.hour }]);
   return ask(subject, 'resend-delay', { 'producer.upstreamHorizon': SECONDS.hour, 'inbox.window': window });
 }
@@ -201,9 +201,9 @@ export const hasGuessedWindow = ({ profile, figures, horizons }: Plan): boolean 
   );
 
 /**
- * Whether the advised design has an inbox window, and the summary says that it is safe only within a limit on `input`.
+ * Whether the design to build has an inbox window, and the summary says that it is safe only within a limit on `input`.
  */
-const isLimitedBy = ({ advised: { plan, design } }: Subject, input: string): boolean =>
+const isLimitedBy = ({ toBuild: { plan, design } }: Subject, input: string): boolean =>
   usesWindow(design) && listMainLimits(plan, design.key).some(({ inputs }) => inputs.includes(input));
 
 /**
@@ -211,7 +211,7 @@ const isLimitedBy = ({ advised: { plan, design } }: Subject, input: string): boo
  * suggest the present one again.
  */
 const askAboutWindow = (subject: Subject, fact: OpenFact, values: Suggestion['values']): Question | undefined =>
-  ask(subject, fact, values, ({ design }) => haveSameTables(design, subject.advised.design));
+  ask(subject, fact, values, ({ design }) => haveSameTables(design, subject.toBuild.design));
 
 /**
  * Asks whether a window of one day is enough on a log. Replays are assumed to go back as far as the log's retention,
@@ -233,14 +233,14 @@ function askForReplay(subject: Subject): Question | undefined {
  * 14 d already, and otherwise 14 d.
  */
 function askForRedrive(subject: Subject): Question | undefined {
-  const { stated, advised, load } = subject;
+  const { stated, toBuild, load } = subject;
   const input = 'horizons.deadLetter';
   if (!isQueue(stated.profile) || lacksDeadLetters(stated.profile) || !isLimitedBy(subject, input)) return undefined;
-  if (advised.reach.replays < SECONDS.day) return askAboutWindow(subject, 'redrive', { [input]: 3 * SECONDS.day });
+  if (toBuild.reach.replays < SECONDS.day) return askAboutWindow(subject, 'redrive', { [input]: 3 * SECONDS.day });
   if (!hasGuessedWindow(stated) || stated.corrected !== undefined) return undefined;
   const shorter = askAboutWindow(subject, 'redrive', { [input]: SECONDS.day, 'inbox.window': SECONDS.day });
   const longer = 2 * constants.usualWindow.value;
-  if (advised.reach.replays >= longer || (shorter && isClearlyCheaper(shorter.outcome, advised, load))) return shorter;
+  if (toBuild.reach.replays >= longer || (shorter && isClearlyCheaper(shorter.outcome, toBuild, load))) return shorter;
   return askAboutWindow(subject, 'redrive', { [input]: longer }) ?? shorter;
 }
 
@@ -259,9 +259,9 @@ const rankedQuestions = [
 const highStakes = { fraction: 0.5, amount: 1000 };
 
 /** Without `--cost`, the bills are given only if they decide: for time partitions, and for an urgent question. */
-function priceQuestion(question: Question, advised: ComparedDesign): PricedQuestion {
-  const now = estimateRowBill(advised);
-  const isShown = advised.plan.cost !== undefined || question.fact === 'stable-event-time';
+function priceQuestion(question: Question, toBuild: ComparedDesign): PricedQuestion {
+  const now = estimateRowBill(toBuild);
+  const isShown = toBuild.plan.cost !== undefined || question.fact === 'stable-event-time';
   const then =
     now !== undefined && (isShown || now > highStakes.amount) ? estimateRowBill(question.outcome) : undefined;
   if (now === undefined || then === undefined) return { ...question, isUrgent: false };
@@ -274,13 +274,13 @@ function priceQuestion(question: Question, advised: ComparedDesign): PricedQuest
  * so only the redrive question is tried.
  */
 export function findQuestion(stated: Plan, comparison: DesignComparison): PricedQuestion | undefined {
-  const { advised, load } = comparison;
-  if (!stated.figures.has('traffic.perSecond') || advised?.design.key !== stated.selected.key) return undefined;
-  const subject = { stated, advised, rivals: listRivals(comparison), load };
+  const { toBuild, load } = comparison;
+  if (!stated.figures.has('traffic.perSecond') || toBuild?.design.key !== stated.selected.key) return undefined;
+  const subject = { stated, toBuild, rivals: listRivals(comparison), load };
   const isOpenToAll = stated.corrected === undefined && findOwningLibrary(stated.profile) === undefined;
   for (const askFor of isOpenToAll ? rankedQuestions : [askForRedrive]) {
     const question = askFor(subject);
-    if (question !== undefined) return priceQuestion(question, advised);
+    if (question !== undefined) return priceQuestion(question, toBuild);
   }
   return undefined;
 }

@@ -8,18 +8,18 @@ import type { DesignComparison } from './comparison.ts';
 import { isClearlyCheaper, needsFarLess, readExpense } from './expense.ts';
 
 /**
- * The rows of the comparison table that are alternatives to `advised`, the row of the design to build. They are sorted
+ * The rows of the comparison table that are alternatives to `toBuild`, the row of the design to build. They are sorted
  * by how many kinds of duplicates they miss, and then by load and size, the smallest first.
  */
-export function listRivals({ rows, advised, load }: DesignComparison): readonly ComparedDesign[] {
-  if (advised === undefined) return [];
-  const { design, isRecommended } = advised;
+export function listRivals({ rows, toBuild, load }: DesignComparison): readonly ComparedDesign[] {
+  if (toBuild === undefined) return [];
+  const { design, isRecommended } = toBuild;
   if (isRecommended && !hasTable(design, 'keys') && !hasTable(design, 'offsets')) return [];
   return (
     rows
-      .filter((row) => row !== advised && !row.isOwn && row.isFixed === advised.isFixed)
+      .filter((row) => row !== toBuild && !row.isOwn && row.isFixed === toBuild.isFixed)
       .filter((row) => row.isRecommended || row.misses.every(({ kind }) => kind === 'late'))
-      // Drops mere variants of the advised design, such as stored offsets with and without an idempotent producer. An
+      // Drops mere variants of the design to build, such as stored offsets with and without an idempotent producer. An
       // inbox with a shorter window does count as an alternative if the user keeps a design of their own.
       .filter(
         (row) =>
@@ -42,12 +42,12 @@ export function listRivals({ rows, advised, load }: DesignComparison): readonly 
  * is clearly cheaper, or the only one.
  */
 export function findRival(comparison: DesignComparison): ComparedDesign | undefined {
-  const { advised, unlisted, load } = comparison;
-  if (advised === undefined) return undefined;
+  const { toBuild, unlisted, load } = comparison;
+  if (toBuild === undefined) return undefined;
   const rivals = [...listRivals(comparison), ...listRivals({ ...comparison, rows: unlisted })];
   // Writes say little about a price, so they count only together with the size.
   const isCheap = (row: ComparedDesign): boolean =>
-    (load === 'writes' ? isClearlyCheaper : needsFarLess)(row, advised, load);
+    (load === 'writes' ? isClearlyCheaper : needsFarLess)(row, toBuild, load);
   return rivals.find((row) => !needsEventTime(row) || isCheap(row)) ?? rivals[0];
 }
 

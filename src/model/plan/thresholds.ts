@@ -13,8 +13,10 @@ import {
 import { type Boundary, boundariesOf, domainOf } from '../evaluation/intervals.ts';
 import { inputAt, type QuantityPath } from '../inputs/index.ts';
 import { applies, type Profile, quantity } from '../inputs/profile.ts';
-import { type Configuration, reconfigure, reopen } from '../recommend/configuration.ts';
-import { decide } from '../recommend/decide.ts';
+import { reconfigure } from '../recommend/decision.ts';
+import { reopen } from '../recommend/restate.ts';
+import type { Configuration } from '../recommend/sizing.ts';
+import { decide } from '../recommend/ranking.ts';
 import { batchInput } from '../recommend/scale.ts';
 import { levels } from '../results/finding.ts';
 import { allowsPartitions } from '../recommend/time-partitions.ts';

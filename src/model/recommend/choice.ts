@@ -10,13 +10,16 @@ import { keysAreSeparate } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
 import { isUncleaned, keepsKeysForever } from '../tables/uncleaned.ts';
-import { decide, listAdvisable } from './decide.ts';
+import { listAdvisable } from './candidates.ts';
+import { decide } from './ranking.ts';
 import { listStatedDesigns } from './stated-parts.ts';
 
 /** The user's own design, and the input that names it. */
 export interface StatedDesign {
   readonly design: Design;
   readonly input: DesignReview['input'];
+  /** If `input` only says what runs today: the design that the other inputs state, which is the one to build. */
+  readonly next?: StatedDesign | undefined;
 }
 
 /** The designs that a plan is about. */
@@ -25,16 +28,17 @@ export interface DesignChoice {
   readonly stated: StatedDesign | undefined;
   /** What provisioning, cost and findings describe: the stated design, or else the recommended one. */
   readonly selected: Design;
-  /** The stated design, unless its input only describes what runs today, as `practices.reliesOn` does. */
-  readonly requested: StatedDesign | undefined;
 }
 
-export const selectOnly = (design: Design): DesignChoice => ({
-  recommended: design,
-  stated: undefined,
-  selected: design,
-  requested: undefined,
+export type ChooseDesigns = (context: DesignContext) => DesignChoice;
+
+const select = (recommended: Design, stated: StatedDesign | undefined): DesignChoice => ({
+  recommended,
+  stated,
+  selected: stated?.design ?? recommended,
 });
+
+export const selectOnly = (design: Design): DesignChoice => select(design, undefined);
 
 export function recommendDesign(context: DesignContext): Design {
   const { profile } = context;
@@ -52,17 +56,25 @@ export function recommendDesign(context: DesignContext): Design {
 export function chooseDesigns(context: DesignContext): DesignChoice {
   const recommended = recommendDesign(context);
   if (publishesOnly(context.profile)) return selectOnly(recommended);
-  const requested =
-    findNamed(context, 'design', recommended) ??
-    (recommended.hasUniqueRow ? findOwnTable(context) : findDescribed(context, recommended));
-  const stated =
-    requested?.input === 'design'
-      ? requested
-      : (findNamed(context, 'practices.reliesOn', recommended) ?? requested ?? findSingleWrite(context, recommended));
-  return { recommended, stated, selected: stated?.design ?? recommended, requested };
+  const named = findNamed(context, 'design', recommended);
+  if (named !== undefined) return select(recommended, named);
+  const described = recommended.hasUniqueRow ? findOwnTable(context) : findDescribed(context, recommended);
+  const running = findNamed(context, 'practices.reliesOn', recommended);
+  return select(
+    recommended,
+    running ? { ...running, next: described } : (described ?? findSingleWrite(context, recommended)),
+  );
 }
 
-export const designToBuild = ({ requested, recommended }: DesignChoice): Design => requested?.design ?? recommended;
+/** Whether an input that states a design only says what runs today, and not what to build. */
+export const describesToday = (input: StatedDesign['input'] | undefined): boolean =>
+  input === 'practices.reliesOn' || input === 'practices.marker';
+
+/** The choice without a design that only runs today. */
+export const chooseToBuild = (choice: DesignChoice): DesignChoice =>
+  describesToday(choice.stated?.input) ? select(choice.recommended, choice.stated?.next) : choice;
+
+export const designToBuild = (choice: DesignChoice): Design => chooseToBuild(choice).selected;
 
 /** The design whose table the `inbox.*` metrics describe. */
 export function configuredInbox(context: DesignContext): Design {

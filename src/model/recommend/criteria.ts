@@ -19,7 +19,7 @@ import { findStatedLayout } from '../tables/inbox.ts';
 import { cleanupOf } from '../tables/table.ts';
 import { clearlyBelow } from './clear-saving.ts';
 import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
-import { bytesPerWriteUnit } from './price.ts';
+import { bytesPerWriteUnit } from './thresholds.ts';
 
 /** A design with its conditions, evaluated for one profile. */
 export interface Candidate {

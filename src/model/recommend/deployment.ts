@@ -10,8 +10,8 @@ import { placeholder } from '../inputs/template.ts';
 import type { Rejection } from '../results/plan.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import { chooseDesigns } from './choice.ts';
-import { configureFor } from './configuration.ts';
-import { candidateOf, rankDesign, rejectionOf } from './decide.ts';
+import { configureFor } from './decision.ts';
+import { candidateOf, rankDesign, rejectionOf } from './ranking.ts';
 import { partitionInput } from './partitions.ts';
 import { batchInput, shardInput } from './scale.ts';
 

@@ -17,7 +17,7 @@ import { cleanupOf } from '../tables/table.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { designToBuild } from './choice.ts';
-import type { Configuration } from './configuration.ts';
+import type { Configuration } from './sizing.ts';
 import { costsLikeInbox } from './criteria.ts';
 import { batchInput, isBusy, shardInput } from './scale.ts';
 import { namePartition } from '../inputs/system.ts';

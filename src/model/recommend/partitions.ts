@@ -2,7 +2,8 @@ import { runCheck } from '../capacity/check.ts';
 import { listChecks } from '../capacity/checks.ts';
 import { findTargetUtilization } from '../capacity/load.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { applies, isOpen } from '../inputs/profile.ts';
+import { contextOf } from '../evaluation/evaluation.ts';
+import { applies, isOpen, type Profile, quantity, withValues } from '../inputs/profile.ts';
 
 export const partitionInput = 'source.partitions';
 
@@ -23,3 +24,12 @@ export function countPartitions(context: DesignContext, design: Design): number 
     ...ratios.filter(Number.isFinite).map((ratio) => Math.ceil(ratio / findTargetUtilization(profile))),
   );
 }
+
+export const assumesPartitions = (profile: Profile): boolean =>
+  isOpen(profile, partitionInput) && (quantity(profile, partitionInput) ?? 1) > 1;
+
+/** Like `countPartitions`, for a profile in which several may already be assumed. */
+export const recountPartitions = (profile: Profile, design: Design): number =>
+  assumesPartitions(profile)
+    ? countPartitions(contextOf(withValues(profile, { [partitionInput]: 1 }, 'default')), design)
+    : 1;

@@ -3,9 +3,6 @@ import { addListPrices } from '../cost/services.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 
-/** On demand, DynamoDB bills about as much for this storage as for one write unit per second. */
-export const bytesPerWriteUnit = 7e9;
-
 /**
  * The whole monthly bill with a design, at the profile's prices or else at the AWS list prices. Undefined if the store
  * has no price, and Infinity if the service has no size that is large enough.

@@ -10,7 +10,7 @@ import { storeName } from '../stores/index.ts';
 import { findWindowInput, isCleanupUnknown } from '../tables/measured-window.ts';
 import { findPlainInbox, isInboxEnough } from './alternative.ts';
 import type { StatedDesign } from './choice.ts';
-import { candidateOf, rankDesign, rejectionOf } from './decide.ts';
+import { candidateOf, rankDesign, rejectionOf } from './ranking.ts';
 import { compareDeployed } from './deployment.ts';
 
 /** Why a design is not the recommended one; undefined if it is. To report a cost, use `compareDeployed`. */

@@ -13,8 +13,8 @@ import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { chooseDesigns } from './choice.ts';
 import { clearlyBelow } from './clear-saving.ts';
-import { countPartitions, partitionInput } from './partitions.ts';
-import { bytesPerWriteUnit } from './price.ts';
+import { recountPartitions } from './partitions.ts';
+import { batchFactors, bytesPerWriteUnit, manyCommits, mostShards } from './thresholds.ts';
 
 export const batchInput = 'inbox.messagesPerTransaction';
 export const shardInput = 'provision.shards';
@@ -67,7 +67,7 @@ export const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: De
 function listBatches({ profile }: Pick<DesignContext, 'profile'>): readonly number[] {
   if (!isOpen(profile, batchInput) || !canRaise(profile, batchInput)) return [];
   const most = Math.floor(Math.min(findLargestBatch(profile), countDelivered(profile)));
-  const sizes = [1, 2, 4, 10].map((factor) => Math.min(most, factor * findUsualBatch(profile)));
+  const sizes = batchFactors.map((factor) => Math.min(most, factor * findUsualBatch(profile)));
   return [...new Set(sizes)].filter((size) => size > 1);
 }
 
@@ -96,8 +96,6 @@ export function listUnitScale(profile: Profile, design: Design): readonly string
     ...(mayShard && countShards(profile) === 1 ? [shardInput] : []),
   ];
 }
-
-const mostShards = 1024;
 
 const needsShards = ({ exceeded }: Trial): boolean => exceeded.some(({ raisedBy }) => raisedBy.includes(shardInput));
 
@@ -135,9 +133,6 @@ function relieve(tryScale: TryScale, start: Trial): Trial {
   return best;
 }
 
-/** Below this rate, a commit per message is cheap enough to keep the handler simple. */
-const manyCommits = 5000;
-
 export const isBusy = ({ value }: Pick<DesignContext, 'value'>): boolean =>
   (value('traffic.peakPerSecond') ?? 0) > manyCommits;
 
@@ -163,11 +158,7 @@ function describeSaving(single: Trial, batched: Trial): string | undefined {
   return isSmaller || saves((read) => read('provision.writesPerSecond')) ? 'needs many more writes' : undefined;
 }
 
-/** The partitions that the plan would have to assume for a trial. */
-function countAssumedPartitions({ context: { profile }, design }: Trial): number {
-  if (!isOpen(profile, partitionInput) || (quantity(profile, partitionInput) ?? 1) === 1) return 1;
-  return countPartitions(contextOf(withValues(profile, { [partitionInput]: 1 }, 'default')), design);
-}
+const countAssumedPartitions = ({ context, design }: Trial): number => recountPartitions(context.profile, design);
 
 const describeFewerPartitions = (single: Trial, batched: Trial): string | undefined =>
   countAssumedPartitions(batched) < clearlyBelow(countAssumedPartitions(single)) ? 'needs more partitions' : undefined;

@@ -14,6 +14,7 @@ import { countShards } from '../tables/load-settings.ts';
 import { countTimePartitions, intervalInput } from '../tables/time-partitions.ts';
 import { clearlyBelow } from './clear-saving.ts';
 import { estimateBill } from './price.ts';
+import { hourlySaving } from './thresholds.ts';
 
 /** A design with the batch size, shards and partition interval that it gets. */
 export interface Deployed {
@@ -34,7 +35,7 @@ export const coversDelays = ({ context, design }: Deployed): boolean =>
   !design.conditions(context).some(({ step, holds }) => step === 'sizing' && holds === false);
 
 /** Whether a partitioned inbox replaces `best`, the best design without partitions, if it is as safe. */
-export function replacesDesign(partitioned: Deployed, best: Deployed): boolean {
+export function partitionsBeat(partitioned: Deployed, best: Deployed): boolean {
   // An inbox is also cheap if its window is too short for the replays that stored offsets catch.
   if (!coversDelays(partitioned) && coversDelays(best)) return false;
   if (replaysWithoutEnd(best.context.profile) && hasTable(best.design, 'offsets')) return false;
@@ -43,9 +44,6 @@ export function replacesDesign(partitioned: Deployed, best: Deployed): boolean {
   if (own !== undefined && other !== undefined && own < Infinity) return own <= clearlyBelow(other, 'bill');
   return hasTable(best.design, 'keys') && exceededSmallLimit(best.context) !== undefined;
 }
-
-/** Hourly partitions are 24 times as many as daily ones, so they must save both this fraction and this many IOPS. */
-const leastSaving = { fraction: 1 / 3, iops: 1000 };
 
 /**
  * The interval, in seconds, that a time-partitioned inbox should have instead of a day. With hourly partitions, the
@@ -68,5 +66,5 @@ export function chooseInterval({ context: { profile }, design }: Deployed): numb
       countShards(profile) *
       sizeLoad(evaluateWith(unpriced, { [intervalInput]: seconds }), design).read('provision.iops'),
   );
-  return daily - hourly >= Math.max(leastSaving.iops, leastSaving.fraction * daily) ? SECONDS.hour : undefined;
+  return daily - hourly >= Math.max(hourlySaving.iops, hourlySaving.fraction * daily) ? SECONDS.hour : undefined;
 }

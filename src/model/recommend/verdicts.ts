@@ -14,7 +14,7 @@ import { choice, type Profile } from '../inputs/profile.ts';
 import { designParts } from '../results/design.ts';
 import type { DesignVerdict, Rejection } from '../results/plan.ts';
 import { type Candidate, describeUnmet, residualOf } from './criteria.ts';
-import { candidateOf } from './decide.ts';
+import { candidateOf } from './ranking.ts';
 import { guaranteeHandler } from './guarantee.ts';
 import { compareWith } from './review.ts';
 

@@ -1,7 +1,7 @@
 import { publishesOnly, skipsClaimedRows } from '../delivery/relay.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { choice, readOptionalChoice, quantity, text, type Profile } from '../inputs/profile.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
 import { databaseOf, findEngine } from '../stores/index.ts';
 import { proposeRecommended } from './propose-design.ts';
 import { isHarmful, type RuleResult, type Rule, type RuleContext } from './rule.ts';

@@ -193,7 +193,7 @@ const byCache: Declarations = {
   'table.postgres.scannedBytes': step(
     'indexes that a vacuum scans',
     'B',
-    'table.postgres.trees * table.postgres.treePages * heapPageBytes + table.rows * (cleanupEntryBytes + table.postgres.appendedKey)',
+    'table.postgres.trees * table.postgres.treePages * heapPageBytes + table.rows * (cleanupEntryBytes + unless(table.hasRandomKeys, table.treeBytesPerRow))',
   ),
   'table.postgres.indexScans': step(
     'index pages that vacuum reads',

@@ -1,5 +1,5 @@
 import { publishesOnly } from '../delivery/relay.ts';
-import { reconfigure } from '../recommend/configuration.ts';
+import { reconfigure } from '../recommend/decision.ts';
 import { guaranteeOf } from '../recommend/guarantee.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Plan } from '../results/plan.ts';

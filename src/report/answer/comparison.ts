@@ -1,4 +1,4 @@
-// Builds the comparison table of a summary. The advised design is the one to build: the user's own if it is correct, and
+// Builds the comparison table of a summary. The design to build is the user's own if it is correct, and
 // otherwise the recommended one.
 import {
   type ComparedDesign,
@@ -41,17 +41,17 @@ export interface LabelledRow extends ComparedDesign {
   readonly label: string;
 }
 
-/** The row with the dedup window that the user entered. Undefined if the advised design has that window too. */
-export function findTypedRow(stated: Plan, { rows, advised }: DesignComparison): ComparedDesign | undefined {
+/** The row with the dedup window that the user entered. Undefined if the design to build has that window too. */
+export function findTypedRow(stated: Plan, { rows, toBuild }: DesignComparison): ComparedDesign | undefined {
   const hasWindow = ({ design, plan }: ComparedDesign): boolean =>
     usesWindow(design) && quantity(plan.profile, 'inbox.window') === quantity(stated.profile, 'inbox.window');
-  return isUserEntered(stated.profile.inputs.get('inbox.window')) && !(advised && hasWindow(advised))
+  return isUserEntered(stated.profile.inputs.get('inbox.window')) && !(toBuild && hasWindow(toBuild))
     ? rows.find(hasWindow)
     : undefined;
 }
 
 /**
- * Selects up to `most` rows in this priority: the advised design, what the user has or asked for, the row that the text
+ * Selects up to `most` rows in this priority: the design to build, what the user has or asked for, the row that the text
  * mentions (`named`), and then the others. The result lists inboxes first.
  */
 function selectRows(
@@ -60,10 +60,10 @@ function selectRows(
   most: number,
   named?: ComparedDesign,
 ): readonly ComparedDesign[] {
-  const { rows, advised } = comparison;
+  const { rows, toBuild } = comparison;
   const ranked = new Set([
     ...omitUndefined([
-      advised,
+      toBuild,
       ...rows.filter(({ isOwn, isFilter }) => isOwn || isFilter),
       findTypedRow(stated, comparison),
       named,
@@ -78,13 +78,13 @@ function selectRows(
 }
 
 /**
- * The prefix of a row's label. It marks the advised design, the user's own, and rows that differ in having the fixes.
+ * The prefix of a row's label. It marks the design to build, the user's own, and rows that differ in having the fixes.
  */
-function introduce(row: ComparedDesign, { rows, advised }: DesignComparison): string {
+function introduce(row: ComparedDesign, { rows, toBuild }: DesignComparison): string {
   const isOwnFixed = rows.some(({ isOwn, isFixed }) => isOwn && !isFixed);
-  if (row === advised) return arrow;
+  if (row === toBuild) return arrow;
   if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
-  if ((row.isFixed === advised?.isFixed || isOwnFixed) && !row.isFilter) return '';
+  if ((row.isFixed === toBuild?.isFixed || isOwnFixed) && !row.isFilter) return '';
   // "as stated" is only for a window or filter that the user gave. Whatever the planner chose is labelled "as is".
   const { profile } = row.plan;
   const isGiven = usesWindow(row.design) && isStated(profile, 'inbox.window') && !isFromPreset(profile, 'inbox.window');
@@ -247,8 +247,8 @@ function explainBatches(rows: readonly ComparedDesign[], title: string): string 
 }
 
 /** The consumer's outbox is the same under every design that can have it, so the labels do not name it. */
-function describeIncludedOutbox(advised: ComparedDesign | undefined): string | undefined {
-  const size = advised && measureConsumerOutbox(advised.plan, advised.design)?.size;
+function describeIncludedOutbox(toBuild: ComparedDesign | undefined): string | undefined {
+  const size = toBuild && measureConsumerOutbox(toBuild.plan, toBuild.design)?.size;
   return size && `The figures include the consumer outbox, which takes ${printEstimate(size.value, 'B')}.`;
 }
 
@@ -269,9 +269,9 @@ export function tabulateDesigns(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
   );
   const isSummary = depth === 'summary';
-  // If the advised design is a warehouse MERGE, its row already shows the user's window. Impossible designs, such as an
+  // If the design to build is a warehouse MERGE, its row already shows the user's window. Impossible designs, such as an
   // inbox with that window, are then left out unless they are the user's own.
-  const hasMerge = comparison.advised !== undefined && boundsMerge(fixed, comparison.advised.design);
+  const hasMerge = comparison.toBuild !== undefined && boundsMerge(fixed, comparison.toBuild.design);
   const rows = selectRows(stated, comparison, isSummary ? most : Infinity, named).filter(
     (row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')),
   );
@@ -285,12 +285,12 @@ export function tabulateDesigns(
   const footnote = omitUndefined([
     sentences.length === 0 ? undefined : `* ${sentences.join(' ')}`,
     isGrowing ? describeToday(stated) : undefined,
-    describeIncludedOutbox(comparison.advised),
+    describeIncludedOutbox(comparison.toBuild),
     explainBatches(
-      rows.filter(({ isFixed }) => isFixed === comparison.advised?.isFixed),
+      rows.filter(({ isFixed }) => isFixed === comparison.toBuild?.isFixed),
       title,
     ),
-    explainWriteUnits(rows, comparison.advised),
+    explainWriteUnits(rows, comparison.toBuild),
     nameFormerService(fixed, rows),
   ]).join(' ');
   const details = isSummary ? [] : listRowDetails(stated, fixed, comparison);
@@ -307,18 +307,18 @@ export function tabulateDesigns(
     shorten: () =>
       rows.filter(({ isOwn }) => !isOwn).length > 2
         ? tabulateDesigns(stated, fixed, comparison, depth, named, rows.length - 1)
-        : (describeInLine(comparison.advised, rows) ?? tabulateDesigns(stated, fixed, comparison, depth, named, most)),
+        : (describeInLine(comparison.toBuild, rows) ?? tabulateDesigns(stated, fixed, comparison, depth, named, most)),
   };
 }
 
-/** The size of the advised design alone, which can replace a table that has no other design of the user's. */
+/** The size of the design to build alone, which can replace a table that has no other design of the user's. */
 function describeInLine(
-  advised: ComparedDesign | undefined,
+  toBuild: ComparedDesign | undefined,
   rows: readonly ComparedDesign[],
 ): LabelledLine | undefined {
-  if (advised?.figures.size === undefined || rows.some((row) => row.isOwn && row !== advised)) return undefined;
-  const outbox = measureConsumerOutbox(advised.plan, advised.design) ? ', with the consumer outbox' : '';
-  return labelLine('size', [[printHeadline(advised.figures.size), `${outbox}.`].flat()]);
+  if (toBuild?.figures.size === undefined || rows.some((row) => row.isOwn && row !== toBuild)) return undefined;
+  const outbox = measureConsumerOutbox(toBuild.plan, toBuild.design) ? ', with the consumer outbox' : '';
+  return labelLine('size', [[printHeadline(toBuild.figures.size), `${outbox}.`].flat()]);
 }
 
 function describeToday({ profile, figures }: Plan): string | undefined {

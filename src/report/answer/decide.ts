@@ -1,5 +1,5 @@
 // Writes the "Decide" line of a summary: a question about a fact that the planner does not know. A question has the
-// input `values` of a suggested answer, and an `outcome`: the design that would be advised with those values.
+// input `values` of a suggested answer, and an `outcome`: the design that would be built with those values.
 import {
   type ComparedDesign,
   findResendWindow,
@@ -23,9 +23,9 @@ import type { LabelledLine } from './parts.ts';
 import { boundsMerge } from './sizes.ts';
 import { nameAsAdvice, nameInProse } from './why.ts';
 
-/** A question with the design to build now (`advised`) and the metric by which designs are compared (`load`). */
+/** A question with the design to build now (`toBuild`) and the metric by which designs are compared (`load`). */
 interface Asked extends PricedQuestion {
-  readonly advised: ComparedDesign;
+  readonly toBuild: ComparedDesign;
   readonly load: LoadMeasure;
   /** Leaves out what the rest of the summary says too, because the whole text has no room. */
   readonly isBrief: boolean;
@@ -38,22 +38,22 @@ const expenses = { size: ['takes', ''], iops: ['needs', ' IOPS'], writes: ['writ
 
 type Expense = keyof typeof expenses;
 
-function describeExpense({ outcome, advised, isBrief }: Asked, measure: Expense): string {
+function describeExpense({ outcome, toBuild, isBrief }: Asked, measure: Expense): string {
   const [verb, unit] = expenses[measure];
-  const [then, now] = [outcome, advised].map((row) => plainText(printExpense(row, measure)));
-  const isCompared = !isBrief && then !== now && advised.figures[measure] !== undefined;
+  const [then, now] = [outcome, toBuild].map((row) => plainText(printExpense(row, measure)));
+  const isCompared = !isBrief && then !== now && toBuild.figures[measure] !== undefined;
   return `${verb} ${then}${unit}${isCompared ? ` instead of ${now}` : ''}`;
 }
 
 /** The whole price of the answer as the end of a sentence: what it lowers most, and everything that it raises. */
 function describePrice(asked: Asked): string {
-  const { outcome, advised, load, bills: [now = 0, then = 0] = [] } = asked;
+  const { outcome, toBuild, load, bills: [now = 0, then = 0] = [] } = asked;
   const measures: readonly Expense[] = load === 'bill' ? ['size'] : ['size', load];
-  const lowered = measures.find((measure) => needsLess(outcome, advised, measure));
+  const lowered = measures.find((measure) => needsLess(outcome, toBuild, measure));
   const raised = measures
-    .filter((measure) => needsLess(advised, outcome, measure))
+    .filter((measure) => needsLess(toBuild, outcome, measure))
     .map((each) => describeExpense(asked, each));
-  const basis = advised.plan.cost === undefined ? (asked.isBrief ? ' on AWS' : ' at AWS list prices') : '';
+  const basis = toBuild.plan.cost === undefined ? (asked.isBrief ? ' on AWS' : ' at AWS list prices') : '';
   const bill = `costs ${printMoney(then)} a month instead of ${printMoney(now)}${basis}`;
   const gain = then < 0.9 * now ? bill : lowered && describeExpense(asked, lowered);
   const losses = [...raised, ...(now < 0.9 * then ? [bill] : [])];
@@ -64,18 +64,18 @@ function describePrice(asked: Asked): string {
 /** For a question that precedes the steps, which define the word. */
 const definition = ' (an event that is published again)';
 
-/** What must hold for the outcome, but not for the advised design, as questions. */
-function listPremises({ outcome, advised, values, isUrgent, isBrief }: Asked): readonly string[] {
+/** What must hold for the outcome, but not for the design to build, as questions. */
+function listPremises({ outcome, toBuild, values, isUrgent, isBrief }: Asked): readonly string[] {
   const { resends, replays } = outcome.reach;
-  const isOrdered = hasTable(outcome.design, 'offsets') && !hasTable(advised.design, 'offsets');
-  const isShorter = replays < advised.reach.replays && ('horizons.replay' in values || replays < advised.reach.resends);
+  const isOrdered = hasTable(outcome.design, 'offsets') && !hasTable(toBuild.design, 'offsets');
+  const isShorter = replays < toBuild.reach.replays && ('horizons.replay' in values || replays < toBuild.reach.resends);
   return [
     'producer.stableEventTime' in values &&
       `does a resend${isUrgent && !isBrief ? definition : ''} keep the event's time`,
     isOrdered && `is each ${namePartition(outcome.plan.profile)} processed in order`,
     isShorter
       ? `do duplicates come within ${printTime(replays)}`
-      : resends < advised.reach.resends && `do resends come within ${printTime(resends)}`,
+      : resends < toBuild.reach.resends && `do resends come within ${printTime(resends)}`,
   ].filter((premise) => premise !== false);
 }
 
@@ -89,13 +89,13 @@ function askAboutRow(asked: Asked): string {
 
 /** What follows from the suggested delay: the design that is then recommended, and its price. */
 function describeOutcome(asked: Asked): string {
-  const { outcome, advised } = asked;
+  const { outcome, toBuild } = asked;
   const merged = boundsMerge(outcome.plan, outcome.design)
     ? outcome.plan.figures.get('warehouse.mergeBytes')
     : undefined;
   if (merged !== undefined)
     return `a window of ${printTime(outcome.reach.resends)} is enough, and each MERGE reads ${printEstimate(merged.value, 'B')}`;
-  const subject = outcome.name === advised.name ? 'this design' : `use ${nameInProse(outcome)}, which`;
+  const subject = outcome.name === toBuild.name ? 'this design' : `use ${nameInProse(outcome)}, which`;
   return `${subject} ${describePrice(asked)}`;
 }
 
@@ -103,8 +103,8 @@ const askAboutDelay = (question: string, input: string, asked: Asked): string =>
   `${question} For ${printTime(asked.values[input])}, ${describeOutcome(asked)}`;
 
 function askAboutResends(asked: Asked): string {
-  const { advised, otherwise, isUrgent, isBrief } = asked;
-  const { design, reach, plan } = advised;
+  const { toBuild, otherwise, isUrgent, isBrief } = asked;
+  const { design, reach, plan } = toBuild;
   const origin = findResendWindow(plan.profile) === undefined ? 'is assumed' : 'follows from your window';
   const sentences = [
     `How late can a resend${isUrgent && !isBrief ? definition : ''} come?`,
@@ -117,12 +117,12 @@ function askAboutResends(asked: Asked): string {
 
 /** For each unknown fact, writes the question and what follows from the answer. The caller appends the flags. */
 const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
-  'provider-key': ({ values, advised, outcome, isBrief }) => {
+  'provider-key': ({ values, toBuild, outcome, isBrief }) => {
     const period = printTime(values['effect.idempotencyKeyWindow']);
-    if (hasTable(advised.design, 'call-results'))
+    if (hasTable(toBuild.design, 'call-results'))
       return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
     const size = outcome.figures.size && ` (${plainText(printExpense(outcome, 'size'))})`;
-    const results = findLaterCall(advised.plan.profile) ? '' : ` and store each result${size ?? ''}`;
+    const results = findLaterCall(toBuild.plan.profile) ? '' : ` and store each result${size ?? ''}`;
     return `Does the provider accept an idempotency key? If it keeps one for ${period}, send it${results}${isBrief ? '' : ', so that a repeated call has no effect'}. Enter its own time, or none`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no other table",
@@ -134,7 +134,7 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
 };
 
 /** The open question, what follows from an answer, and the flags that give it. */
-export function describeQuestion(question: PricedQuestion, advised: ComparedDesign, load: LoadMeasure): LabelledLine {
+export function describeQuestion(question: PricedQuestion, toBuild: ComparedDesign, load: LoadMeasure): LabelledLine {
   const { fact, outcome } = question;
   // `unique-key` is a synonym of this design name, and describes the outcome more clearly.
   const values = {
@@ -142,11 +142,11 @@ export function describeQuestion(question: PricedQuestion, advised: ComparedDesi
     ...('design' in question.values && outcome.design.hasUniqueRow && { design: 'unique-key' }),
   };
   const entries = Object.entries(values);
-  const flags = entries.map(([input, value]) => writeFlag(input, value, advised.plan.profile));
+  const flags = entries.map(([input, value]) => writeFlag(input, value, toBuild.plan.profile));
   // Flags that do not fit on one line are broken between them.
   const pieces = countLines({ code: flags.join(' ') }) > 1 ? flags : [flags.join(' ')];
   const write = (words: string): Text => [`${words}:`, ...pieces.flatMap((code) => [' ', { code }])];
-  const ask = (isBrief: boolean): string => questions[fact]({ ...question, advised, load, isBrief });
+  const ask = (isBrief: boolean): string => questions[fact]({ ...question, toBuild, load, isBrief });
   const whole = ask(false);
   const words = countLines(write(whole)) > form.decide.lines ? ask(true) : whole;
   const topic = question.isUrgent ? 'decide-first' : 'decide';

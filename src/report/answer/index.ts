@@ -149,8 +149,8 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   // If the user's table seems to belong to a library that they have not named, its design is unknown. There are then no
   // steps and no comparison.
   const isKnown = !awaitsLibrary(stated);
-  const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], unlisted: [], advised: undefined }) };
-  const { advised, load } = comparison;
+  const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], unlisted: [], toBuild: undefined }) };
+  const { toBuild, load } = comparison;
   const question = findQuestion(stated, comparison);
   const conditions = listConditions(fixed, design, depth, 'producer.upstreamHorizon' in (question?.values ?? {}));
   const steps = isKnown ? listSteps(stated, fixed, design, conditions.actions) : [];
@@ -202,7 +202,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
       fixed,
       steps,
       conditions.proviso,
-      question?.isUrgent === true && question.outcome.name !== advised?.name,
+      question?.isUrgent === true && question.outcome.name !== toBuild?.name,
     ),
     // "Duplicates" shrinks to one line when there is a problem to show. If no system is named, the table of causes
     // stays, because comparing the causes is then the purpose of the plan.
@@ -216,7 +216,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     table,
     labelLine('size', omitUndefined([memory, ...(sizes?.sentences ?? [])])),
     withBrief(labelLine('why', why.sentences), () => labelLine('why', selectFacts(reasons, depth, 0).sentences)),
-    question && advised && describeQuestion(question, advised, load),
+    question && toBuild && describeQuestion(question, toBuild, load),
     withBrief(
       afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
       () => afterFix('provision', (plan) => provide(plan, true).sentences),
@@ -242,7 +242,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     plan: fixed,
     key,
     comparison,
-    rows: table?.rows ?? (advised ? [{ ...advised, label: labelRow(advised) }] : []),
+    rows: table?.rows ?? (toBuild ? [{ ...toBuild, label: labelRow(toBuild) }] : []),
     rival,
     savingInput: saving?.change.input,
     conditions: caveats.conditions,

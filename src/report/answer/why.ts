@@ -1,4 +1,4 @@
-// Writes the "Why" part of a summary, which compares the advised design (the one to build) with the best alternative,
+// Writes the "Why" part of a summary, which compares the design to build with the best alternative,
 // its rival. A row is one design in the comparison table, and `load` is the measure of load or cost that the table
 // shows.
 import {
@@ -94,29 +94,29 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
   ].filter((gain) => gain !== false);
 }
 
-/** The trade between the advised design and its rival, in numbers. */
-function describeTrade(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
+/** The trade between the design to build and its rival, in numbers. */
+function describeTrade(toBuild: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
   const name = nameInProse(rival);
   // The sentence on offsets, or the table, says which replays each design catches.
-  const gains = listGains(advised, rival, load).filter(
+  const gains = listGains(toBuild, rival, load).filter(
     (gain, _at, all) => gain !== 'catches older replays' || all.length === 1,
   );
   if (gains.length === 0) {
-    const losses = listGains(rival, advised, load);
+    const losses = listGains(rival, toBuild, load);
     return losses.length === 0 ? `It differs little from ${name}.` : `It works, but ${name} ${joinWords(losses)}.`;
   }
   const prices = [
-    ...listSaved(rival, advised, load, 'more'),
-    ...(isSimpler(rival.design, advised.design) ? ['more code'] : []),
+    ...listSaved(rival, toBuild, load, 'more'),
+    ...(isSimpler(rival.design, toBuild.design) ? ['more code'] : []),
   ];
   return `Compared with ${name}, it ${joinWords(gains)}${prices.length === 0 ? '' : `, for ${joinWords(prices)}`}.`;
 }
 
 /** For a rival that saves too little for a row of the table. */
-function dismissRival(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
-  const saved = listSaved(rival, advised, load);
+function dismissRival(toBuild: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
+  const saved = listSaved(rival, toBuild, load);
   const needs = omitUndefined([
-    isSimpler(advised.design, rival.design) ? 'more code' : undefined,
+    isSimpler(toBuild.design, rival.design) ? 'more code' : undefined,
     needsEventTime(rival) ? 'the same event time in every resend' : undefined,
   ]);
   const gain = saved.length === 0 ? 'would save little' : `would save only ${joinWords(saved)}`;
@@ -127,10 +127,10 @@ function dismissRival(advised: ComparedDesign, rival: ComparedDesign, load: Load
  * The bills that decided for or against time partitions, if the table does not have them. Without a price list of the
  * user's, the planner compares the AWS list prices.
  */
-function describeBills(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
-  if (load === 'bill' || isPartitioned(advised) === isPartitioned(rival) || !allowsPartitions(advised.plan.profile))
+function describeBills(toBuild: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
+  if (load === 'bill' || isPartitioned(toBuild) === isPartitioned(rival) || !allowsPartitions(toBuild.plan.profile))
     return undefined;
-  const [own, other] = [advised, rival].map(estimateRowBill);
+  const [own, other] = [toBuild, rival].map(estimateRowBill);
   if (own === undefined || other === undefined) return undefined;
   return printMoney(own) === printMoney(other)
     ? `At AWS list prices, ${nameInProse(rival)} has the same bill of ${printMoney(own)} a month.`
@@ -146,36 +146,36 @@ function describeRate({ rate, side, design, isRough }: DecidingRate): string {
  * Gives the rival's load with time-ordered ids, if that is far lower. The planner only assumes random ids, and they can
  * be the main reason why deleting rows is more expensive than dropping partitions.
  */
-function describeOrderedIds(advised: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
-  const ordered = isPartitioned(advised) && needsFarLess(advised, rival, load) ? measureOrderedIds(rival) : undefined;
+function describeOrderedIds(toBuild: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string | undefined {
+  const ordered = isPartitioned(toBuild) && needsFarLess(toBuild, rival, load) ? measureOrderedIds(rival) : undefined;
   if (ordered === undefined || !needsFarLess(ordered, rival, load)) return undefined;
   const figure = plainText(printExpense(ordered, load));
   return `With UUIDv7 ids, ${nameInProse(rival)} ${load === 'iops' ? `needs ${figure} IOPS` : `costs ${figure}`}.`;
 }
 
 function weighRival(
-  advised: ComparedDesign,
+  toBuild: ComparedDesign,
   rival: ComparedDesign,
   { load, unlisted }: DesignComparison,
 ): readonly Fact[] {
-  const bills = describeBills(advised, rival, load);
-  const result = hasDedupTable(advised.design) ? 'so ids are kept only for resends' : 'and need no ids';
-  const isOffsets = hasTable(advised.design, 'offsets') && hasTable(rival.design, 'keys');
+  const bills = describeBills(toBuild, rival, load);
+  const result = hasDedupTable(toBuild.design) ? 'so ids are kept only for resends' : 'and need no ids';
+  const isOffsets = hasTable(toBuild.design, 'offsets') && hasTable(rival.design, 'keys');
   const { fraction, amount } = clearBillSaving;
   const isSmallSaving =
     isPartitioned(rival) &&
-    advised.isRecommended &&
-    allowsPartitions(advised.plan.profile) &&
+    toBuild.isRecommended &&
+    allowsPartitions(toBuild.plan.profile) &&
     (bills ?? load === 'bill');
   return [
-    ...toFacts('required', bills ?? (unlisted.includes(rival) ? dismissRival : describeTrade)(advised, rival, load)),
+    ...toFacts('required', bills ?? (unlisted.includes(rival) ? dismissRival : describeTrade)(toBuild, rival, load)),
     ...toFacts(
       'optional',
       isSmallSaving
         ? `Partitions must save ${printEstimate(fraction, 'share')} and ${printMoney(amount)} to justify their code.`
         : undefined,
       isOffsets ? `Offsets catch every replay, ${result}.` : undefined,
-      describeOrderedIds(advised, rival, load),
+      describeOrderedIds(toBuild, rival, load),
       hasTable(rival.design, 'offsets') && hasDedupTable(rival.design) && readUnits(rival)
         ? "Batches would remove only that design's offset writes."
         : undefined,
@@ -186,7 +186,7 @@ function weighRival(
 /** Why an inbox with the user's window, which can be the smallest row, is no alternative to stored offsets. */
 function describeShortWindow(stated: Plan, comparison: DesignComparison): string | undefined {
   const row = findTypedRow(stated, comparison);
-  if (!row?.misses.some(({ id }) => id === 'replay') || !hasTable((comparison.advised ?? row).design, 'offsets'))
+  if (!row?.misses.some(({ id }) => id === 'replay') || !hasTable((comparison.toBuild ?? row).design, 'offsets'))
     return undefined;
   return `With your ${printEstimate(row.reach.replays, 's')}, an inbox misses older replays.`;
 }
@@ -203,7 +203,7 @@ function describeIdleWindow(plan: Plan, design: Design): string | undefined {
 }
 
 /**
- * The sentences of "Why": the advantages and disadvantages of the advised design, and the reason for the
+ * The sentences of "Why": the advantages and disadvantages of the design to build, and the reason for the
  * recommendation.
  * @param stated the plan for the profile as given
  * @param fixed the plan after its fixes
@@ -216,8 +216,8 @@ export function listReasons(
   comparison: DesignComparison,
   rival: ComparedDesign | undefined,
 ): readonly Fact[] {
-  const { advised } = comparison;
-  const weighed = advised && rival ? weighRival(advised, rival, comparison) : [];
+  const { toBuild } = comparison;
+  const weighed = toBuild && rival ? weighRival(toBuild, rival, comparison) : [];
   const isRecommended = design.key === fixed.recommendation.key;
   const rate = isRecommended ? findDecidingRate(fixed) : undefined;
   const hasOffsets = hasTable(design, 'offsets');

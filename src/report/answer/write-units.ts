@@ -52,10 +52,10 @@ function describePrices({ plan: { cost, profile } }: ComparedDesign): string | u
 /** Says what the units, the sizes and the bills of the rows consist of. */
 export function explainWriteUnits(
   rows: readonly ComparedDesign[],
-  advised: ComparedDesign | undefined,
+  toBuild: ComparedDesign | undefined,
 ): string | undefined {
-  if (advised === undefined || readUnits(advised) === undefined) return undefined;
-  const { plan, design } = advised;
+  if (toBuild === undefined || readUnits(toBuild) === undefined) return undefined;
+  const { plan, design } = toBuild;
   const table = listOwnTables(design).find(({ role }) => role !== 'offsets');
   const read = (name: string): number | undefined => table && plan.figures.get(metricOf(table, name))?.value;
   const isJoined = includesOwnWrites(plan);
@@ -66,7 +66,7 @@ export function explainWriteUnits(
   const own = 2 * (inputNumber(plan.profile, 'cost.effectWriteUnits') || 1);
   const offset = rows.some((row) => hasTable(row.design, 'offsets')) ? ', 2 for an offset' : '';
   // The outbox has an insert, a mark and an index, so its units are what the other writes leave of the total.
-  const rest = (readUnits(advised) ?? 0) / (plan.figures.get('inbox.insertsPerSecond')?.value ?? 1) - own - perItem;
+  const rest = (readUnits(toBuild) ?? 0) / (plan.figures.get('inbox.insertsPerSecond')?.value ?? 1) - own - perItem;
   const hasOutbox = listConsumerOutbox(plan.profile, design).length > 0;
   const outbox = hasOutbox
     ? `, ${Math.round(rest - (hasTable(design, 'offsets') ? 2 / (findResources(plan, design)?.batch ?? 1) : 0))} for an outbox row`
@@ -79,6 +79,6 @@ export function explainWriteUnits(
       : `The units are without your writes.`,
     bytes === undefined ? undefined : `An id takes ${printEstimate(bytes, 'B')}.`,
     describeExpired(plan, tables),
-    describePrices(advised),
+    describePrices(toBuild),
   ]).join(' ');
 }

@@ -8,6 +8,7 @@ import {
   type Plan,
   readSyntax,
   type SheetFigure,
+  sheetFor,
   simplify,
   type Term,
 } from '../../model/index.ts';
@@ -40,17 +41,38 @@ export const findDecision = ({ decisions, figures }: Plan, name: string): Decisi
       input === name || (listPlaceholders(text)[0] === name && figures.get(name)?.value === value),
   );
 
-export function tracePlan(plan: Plan): Trace {
+/** A formula with at most this many numbers is easier to read on one line than by its named steps. */
+const mostInlined = 5;
+
+/** @param keepsSteps whether to name the steps of a short formula too */
+export function tracePlan(plan: Plan, keepsSteps = false): Trace {
   // The plan omits unbounded metrics and those of other designs, which formulas still read.
   const { figures, read } = evaluateProfile(plan.profile);
+  const { positions } = sheetFor(plan.profile);
   const terms = new Map<string, Term | undefined>();
-  const findFigure: Trace['findFigure'] = (name) => plan.figures.get(name) ?? figures.find(({ id }) => id === name);
+  const findFigure: Trace['findFigure'] = (name) =>
+    plan.figures.get(name) ?? figures[positions.get(name) ?? figures.length];
+
+  function simplifyFormula(name: string, inlines: boolean): Term | undefined {
+    const syntax = readSyntax(findFigure(name)?.expression ?? '');
+    const resolveOperand = isOfSelectedDesign(name) ? resolveFinite : resolve;
+    const readName = (each: string): Operand | Term =>
+      (inlines && findFigure(each)?.isStep && simplifyFormula(each, true)) || resolveOperand(each);
+    return syntax === undefined ? undefined : simplify(syntax, readName);
+  }
+
+  function chooseForm(name: string): Term | undefined {
+    const whole = keepsSteps ? undefined : simplifyFormula(name, true);
+    if (whole !== undefined && listOperands(whole).filter((each) => !isPlain(each)).length <= mostInlined) return whole;
+    const named = simplifyFormula(name, false);
+    // A metric that equals one of its steps keeps its own label.
+    const only = named !== undefined && 'operand' in named ? (named.operand.name ?? '') : '';
+    return findFigure(only)?.isStep ? findTerm(only) : named;
+  }
 
   function findTerm(name: string): Term | undefined {
     if (!terms.has(name)) {
-      const syntax = readSyntax(findFigure(name)?.expression ?? '');
-      const term =
-        syntax === undefined ? undefined : simplify(syntax, isOfSelectedDesign(name) ? resolveFinite : resolve);
+      const term = chooseForm(name);
       terms.set(name, term && listOperands(term).every(isPlain) ? undefined : term);
     }
     return terms.get(name);

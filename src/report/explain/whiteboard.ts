@@ -15,9 +15,9 @@ import { sentenceCase } from '../../model/inputs.ts';
 import { amountText, plainText } from '../content.ts';
 import { fillRounded, omitUndefined } from '../template.ts';
 import { printOperand } from './arithmetic.ts';
-import { calculate, type Calculation } from './calculation.ts';
+import { calculate, type Calculation, type Start } from './calculation.ts';
 import { absenceBlocks, findDeclaredFigure, valueText } from './origins.ts';
-import { findDecision, tracePlan } from './trace.ts';
+import { findDecision, type Trace, tracePlan } from './trace.ts';
 import { printHeadline } from '../headline.ts';
 
 /**
@@ -47,16 +47,18 @@ function explainSum(
   names: readonly string[],
   total: Pick<HeadlineFigure, 'label' | 'value' | 'unit' | 'grows'>,
 ): Pick<Whiteboard, 'notes' | 'calculate'> {
-  const trace = tracePlan(plan);
-  const sum = simplify({ operator: '+', operands: ['0', ...names] }, trace.resolve);
-  const result = 'operand' in sum ? sum.operand : { value: total.value, unit: total.unit };
-  const { name = '' } = result;
-  const decision = findDecision(plan, name);
-  const own = 'operand' in sum ? trace.findTerm(name) : sum;
-  // `trace.resolve` stops at a value that the planner chose or assumed. If that value only copies another metric, show
-  // the formula of that metric.
-  const term = decision && own && 'operand' in own ? trace.findTerm(own.operand.name ?? '') : own;
-  const start = { label: trace.findFigure(name)?.label ?? total.label, result, term };
+  const findStart = (trace: Trace): Start => {
+    const sum = simplify({ operator: '+', operands: ['0', ...names] }, trace.resolve);
+    const result = 'operand' in sum ? sum.operand : { value: total.value, unit: total.unit };
+    const { name = '' } = result;
+    const own = 'operand' in sum ? trace.findTerm(name) : sum;
+    // `trace.resolve` stops at a value that the planner chose or assumed. If that value only copies another metric, show
+    // the formula of that metric.
+    const term = findDecision(plan, name) && own && 'operand' in own ? trace.findTerm(own.operand.name ?? '') : own;
+    return { label: trace.findFigure(name)?.label ?? total.label, result, term };
+  };
+  const brief = tracePlan(plan);
+  const decision = findDecision(plan, findStart(brief).result.name ?? '');
   const unknown = new Set(names.flatMap((id) => plan.figures.get(id)?.without ?? []));
   return {
     notes: omitUndefined([
@@ -64,7 +66,10 @@ function explainSum(
       total.grows && 'Nothing is deleted, so it keeps growing. This is the value after one year.',
       unknown.size === 0 ? undefined : `Unknown, and not counted: ${[...unknown].join(', ')}.`,
     ]),
-    calculate: (count) => calculate(plan, trace, start, count),
+    calculate: (count) => {
+      const trace = count === Infinity ? tracePlan(plan, true) : brief;
+      return calculate(plan, trace, findStart(trace), count);
+    },
   };
 }
 

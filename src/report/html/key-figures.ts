@@ -71,7 +71,7 @@ function showBill(plan: Plan, { bill, size }: Headline): Tile {
 }
 
 /**
- * Renders the name of the advised design and tiles for its window, size, duplicates and bill, with any fixes applied.
+ * Renders the name of the design to build and tiles for its window, size, duplicates and bill, with any fixes applied.
  */
 export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html {
   const design = designOf({ key });

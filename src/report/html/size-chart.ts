@@ -143,14 +143,14 @@ function renderPlot(
 }
 
 /** The size of each row of the comparison by throughput. Empty if none stores anything. */
-export function renderSizeChart(stated: Plan, { plan, rows, comparison: { advised } }: FullAnswer): Html {
+export function renderSizeChart(stated: Plan, { plan, rows, comparison: { toBuild } }: FullAnswer): Html {
   const rate = quantity(plan.profile, 'workload.throughput');
   const drawn = rows.filter(({ figures }) => (figures.size?.value ?? 0) > 0);
   if (!rate || drawn.length === 0) return html``;
   const steps = listRateTicks(rate).flatMap((tick, index) => (index === 0 ? tick : [tick / 5, tick / 2, tick]));
   const rates = [...new Set([...steps, rate])].toSorted((a, b) => a - b);
   const curves = traceSizes(drawn, rates);
-  const isAdvised = ({ figures }: LabelledRow): number => Number(figures === advised?.figures);
+  const isAdvised = ({ figures }: LabelledRow): number => Number(figures === toBuild?.figures);
   const byStyle = drawn.toSorted((one, other) => isAdvised(other) - isAdvised(one));
   const series = drawn.map((row, at) => ({ row, style: byStyle.indexOf(row), sizes: curves[at] ?? [] }));
   const recommended = traceRecommendation(plan.profile, rates);

@@ -44,7 +44,7 @@ function calculateDuplicates(plan: Plan): readonly Text[] {
 
 type SizedRow = Pick<LabelledRow, 'plan' | 'design' | 'label' | 'figures'>;
 
-/** The advised row needs a plan of its own if its batch, and so its size, is not that of the stated design. */
+/** The row to build needs a plan of its own if its batch, and so its size, is not that of the stated design. */
 function planAdvisedRow(row: LabelledRow, key: string): SizedRow {
   const { plan, design, figures } = row;
   const isApart = design.key === key && measureHeadline(plan, design).size?.value !== figures.size?.value;

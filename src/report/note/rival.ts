@@ -78,24 +78,24 @@ function describePrices({ plan: { cost, profile } }: ComparedDesign, bills: Bill
   return `Neither design is priced, because ${profile.inputs.has('inbox.store') ? 'no price list covers this store and load' : 'no database with a price list is named'}.`;
 }
 
-function argue(advised: ComparedDesign, rival: ComparedDesign, bills: Bills): string {
-  const [against, price] = [listDrawbacks(rival, advised, bills.toReversed()), listDrawbacks(advised, rival, bills)];
+function argue(toBuild: ComparedDesign, rival: ComparedDesign, bills: Bills): string {
+  const [against, price] = [listDrawbacks(rival, toBuild, bills.toReversed()), listDrawbacks(toBuild, rival, bills)];
   const name = sentenceCase(nameInProse(rival));
   return omitUndefined([
     against.length === 0 ? `${name} is a sound choice too.` : `${name} ${joinWords(against)}.`,
     price.length === 0 ? undefined : `In return, the design above ${joinWords(price)}.`,
-    describePrices(advised, bills),
+    describePrices(toBuild, bills),
   ]).join(' ');
 }
 
 /** Undefined if the service has no choice of design: a library has made it, or there is no consumer. */
 export function rivalSection({ plan, comparison, rival: compared }: FullAnswer): Section | undefined {
-  const { advised } = comparison;
-  if (advised === undefined || findOwningLibrary(plan.profile) || !plan.figures.has('traffic.perSecond'))
+  const { toBuild } = comparison;
+  if (toBuild === undefined || findOwningLibrary(plan.profile) || !plan.figures.has('traffic.perSecond'))
     return undefined;
-  const rival = compared ?? measureUsualRival(advised);
+  const rival = compared ?? measureUsualRival(toBuild);
   if (rival === undefined) return undefined;
-  const [rows, name] = [[advised, rival], nameInProse(rival)];
+  const [rows, name] = [[toBuild, rival], nameInProse(rival)];
   const bills = rows.map(estimateRowBill);
-  return sectionOf(`Comparison with ${name}`, [tabulate(rows, bills), paragraph(argue(advised, rival, bills))]);
+  return sectionOf(`Comparison with ${name}`, [tabulate(rows, bills), paragraph(argue(toBuild, rival, bills))]);
 }

@@ -55,7 +55,7 @@ export function reasonsSection(plan: Plan): Section | undefined {
  * A sentence on the advantages of the recommended design over a correct alternative, or an empty string. It follows the
  * alternative's size, which alone does not explain the choice.
  */
-function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignVerdict): string {
+function explainLoss({ rows, toBuild, load }: DesignComparison, verdict: DesignVerdict): string {
   const recommended = rows.find(({ isRecommended }) => isRecommended);
   if (recommended === undefined) return '';
   const lost = designOf(verdict);
@@ -63,7 +63,7 @@ function explainLoss({ rows, advised, load }: DesignComparison, verdict: DesignV
   const gains = row
     ? joinWords(listGains(recommended, row, load))
     : isSimpler(recommended.design, lost) && 'is simpler';
-  const name = advised === recommended ? 'the recommended design' : nameInProse(recommended);
+  const name = toBuild === recommended ? 'the recommended design' : nameInProse(recommended);
   return gains ? ` ${sentenceCase(name)} ${gains}.` : '';
 }
 

@@ -53,9 +53,9 @@ export function describeExpired(plan: Plan, sized: readonly SizedTable[]): strin
  * shows the two designs with different windows, so a reviewer is likely to ask.
  */
 export function compareEqualWindows(stated: Plan, comparison: DesignComparison): Text | undefined {
-  const { advised, load } = comparison;
+  const { toBuild, load } = comparison;
   const inbox = listRivals(comparison).find(({ design }) => hasTable(design, 'keys'));
-  const window = advised && hasDedupTable(advised.design) ? advised.reach.resends : Infinity;
+  const window = toBuild && hasDedupTable(toBuild.design) ? toBuild.reach.resends : Infinity;
   if (inbox === undefined || !(window < inbox.reach.resends) || !isOpen(stated.profile, 'horizons.replay'))
     return undefined;
   const values = { design: nameChoice(inbox.design), 'inbox.window': window, 'horizons.replay': window };
@@ -71,9 +71,9 @@ export function compareEqualWindows(stated: Plan, comparison: DesignComparison):
 
 /** What the full report adds below the comparison. */
 export function listRowDetails(stated: Plan, fixed: Plan, comparison: DesignComparison): readonly Text[] {
-  const { rows, advised } = comparison;
+  const { rows, toBuild } = comparison;
   const tables = rows.flatMap(({ isFixed, design, plan, isShortened }) =>
-    isFixed === advised?.isFixed && !isShortened ? listOwnTables(design).map((table) => ({ table, plan })) : [],
+    isFixed === toBuild?.isFixed && !isShortened ? listOwnTables(design).map((table) => ({ table, plan })) : [],
   );
   const expired = describeExpired(fixed, tables);
   const isMixed = stated.corrected !== undefined && rows.some(({ isFixed }) => !isFixed);

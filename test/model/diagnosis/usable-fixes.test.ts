@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { toValues } from '../../../src/model/capacity/cure.ts';
 import { plan, type Plan } from '../../../src/model/index.ts';
 import { quantity } from '../../../src/model/inputs/profile.ts';
-import { restate } from '../../../src/model/recommend/configuration.ts';
+import { restate } from '../../../src/model/recommend/restate.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';

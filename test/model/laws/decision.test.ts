@@ -143,10 +143,10 @@ describe('the command and the format change nothing', () => {
       );
     }
     // The summary, the note and the page print the rows of the comparison. Only a fix gives them a second set.
-    const { advised } = compareDesigns(plan(loadProfile({ values })));
-    if (planned.corrected === undefined && advised !== undefined) {
-      expect(advised.plan.figures).toEqual(plan(loadProfile({ values })).figures);
-      expect([advised.design.key, advised.interval]).toEqual([planned.selected.key, readDecision(planned).interval]);
+    const { toBuild } = compareDesigns(plan(loadProfile({ values })));
+    if (planned.corrected === undefined && toBuild !== undefined) {
+      expect(toBuild.plan.figures).toEqual(plan(loadProfile({ values })).figures);
+      expect([toBuild.design.key, toBuild.interval]).toEqual([planned.selected.key, readDecision(planned).interval]);
     }
   });
 });

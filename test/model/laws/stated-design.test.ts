@@ -1,7 +1,7 @@
 // Stating a design leaves the recommended design as it is.
 import { expect, test } from 'vitest';
 import { loadProfile } from '../../../src/index.ts';
-import { configure } from '../../../src/model/recommend/configuration.ts';
+import { configure } from '../../../src/model/recommend/decision.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
 import { designNames, routes } from './services.ts';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadProfile } from '../../../src/index.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
-import { configure } from '../../../src/model/recommend/configuration.ts';
+import { configure } from '../../../src/model/recommend/decision.ts';
 import { cleanupOf, placeTable } from '../../../src/model/tables/table.ts';
 import { combine, rotateCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';

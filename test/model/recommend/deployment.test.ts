@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { countShards, designOf, type Plan, plan } from '../../../src/model/index.ts';
 import { quantity, withValues } from '../../../src/model/inputs/profile.ts';
-import { configure } from '../../../src/model/recommend/configuration.ts';
+import { configure } from '../../../src/model/recommend/decision.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { printMoney } from '../../../src/units/money.ts';
 import { byEffort } from '../../effort.ts';

@@ -1,7 +1,7 @@
 import type { Finding, Plan } from '../../../src/index.ts';
 import { toValues } from '../../../src/model/capacity/cure.ts';
 import { plan } from '../../../src/model/index.ts';
-import { restate } from '../../../src/model/recommend/configuration.ts';
+import { restate } from '../../../src/model/recommend/restate.ts';
 import type { Values } from '../../../src/model/inputs/profile.ts';
 import type { Property } from './properties.ts';
 

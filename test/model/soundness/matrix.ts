@@ -8,7 +8,7 @@ import { inputs } from '../../../src/model/inputs/index.ts';
 import type { InputDeclaration } from '../../../src/model/inputs/input.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
 import { once } from '../../../src/model/evaluation/once.ts';
-import { restate } from '../../../src/model/recommend/configuration.ts';
+import { restate } from '../../../src/model/recommend/restate.ts';
 import { findRisk } from '../../../src/model/rules/catalogue.ts';
 import type { Given } from '../given.ts';
 import { companions, exemptions } from './exemptions.ts';

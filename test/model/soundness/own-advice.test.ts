@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { designOf, type Plan, plan, unprinted } from '../../../src/model/index.ts';
 import type { Values } from '../../../src/model/inputs/profile.ts';
 import { withUsedDefaults } from '../../../src/model/plan/used-inputs.ts';
-import { restate } from '../../../src/model/recommend/configuration.ts';
+import { restate } from '../../../src/model/recommend/restate.ts';
 import { listPins } from '../../../src/profile/pins.ts';
 import { listAssumptions } from '../../../src/report/answer/assumptions.ts';
 import { listSystems } from '../../../src/systems/index.ts';

@@ -10,7 +10,7 @@ import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { hasSeparateKeys } from '../../../src/model/designs/design.ts';
 import { designOf, evaluateProfile, planCorrected, unprinted } from '../../../src/model/index.ts';
 import { estimateCost } from '../../../src/model/plan/cost-estimate.ts';
-import { configure } from '../../../src/model/recommend/configuration.ts';
+import { configure } from '../../../src/model/recommend/decision.ts';
 import { countShards } from '../../../src/model/tables/load-settings.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { plainText } from '../../../src/report/content.ts';

@@ -23,7 +23,7 @@ function listFaults(given: Given): readonly string[] {
   const { comparison, parts } = answerOf(planned);
   const [opening = '', ...sections] = note.replaceAll(/```.*?```/gs, '').split('### ');
   const results = listCalculations(note).map((line) => line.replace(/.* = /, '').replace(/ after one year/, ''));
-  const size = parts.some(({ topic }) => topic === 'size') ? comparison.advised?.figures.size : undefined;
+  const size = parts.some(({ topic }) => topic === 'size') ? comparison.toBuild?.figures.size : undefined;
   const [, space] = /\*\*Provision:.*?([\d.,]+ \w?B) of (?:disk|RAM)/.exec(opening) ?? [];
   // Ten times the load is another plan, in which a rule that the fix had cleared can warn again.
   const added = listSentences(sections.join('\n').replace(/^- At ten times .*/m, ''));

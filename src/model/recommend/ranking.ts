@@ -1,13 +1,12 @@
 import { printMoney } from '../../units/money.ts';
 import { isCandidate } from '../designs/choices.ts';
-import { simplestFirst } from '../designs/simplicity.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, hasPartitionedInbox, oncePerDesign } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { memoize } from '../inputs/memoize.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
+import { listAdvisable } from './candidates.ts';
 import { type Candidate, criteria, type Criterion, evidenceOf, explainCondition } from './criteria.ts';
 import { estimateBill } from './price.ts';
 import { competesWithPartitions, type Deployed } from './time-partitions.ts';
@@ -48,16 +47,6 @@ function findBest(context: DesignContext, among: readonly Design[]): Ranked | un
 
 const findInsufficientWindow = ({ conditions }: Candidate): Condition | undefined =>
   conditions.find(({ step, holds }) => step === 'sizing' && holds === false);
-
-/**
- * The designs that can be recommended for a profile, the preferred first. A partitioned inbox is among them only once
- * `configure` has found it better than the others.
- */
-export const listAdvisable = memoize((profile): readonly Design[] => {
-  const advisable = simplestFirst.filter(({ objection }) => objection?.(profile) === undefined);
-  const partitioned = profile.prefersPartitions === true ? advisable.filter(hasPartitionedInbox) : [];
-  return [...partitioned, ...advisable.filter((design) => !hasPartitionedInbox(design))];
-});
 
 /**
  * The best design by the criteria.

@@ -1,0 +1,45 @@
+// The candidates of the decision. Each stands for the best of its designs under the criteria, at its own batch size,
+// shards and interval.
+import { type Design, hasPartitionedInbox } from '../designs/design.ts';
+import { simplestFirst } from '../designs/simplicity.ts';
+import { memoize } from '../inputs/memoize.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { allowsPartitions, competesWithPartitions, type Deployed, partitionsBeat } from './time-partitions.ts';
+
+/** Designs that are recommended only if they beat the leader, which is the best of the candidates before them. */
+export interface Challenger {
+  readonly id: string;
+  readonly includes: (design: Design) => boolean;
+  /** Whether it can apply to a profile. Sizing a candidate takes as long as the rest of the decision. */
+  readonly appliesTo: (profile: Profile) => boolean;
+  /** Compares it with the leader. Both are sized. */
+  readonly beats: (own: Deployed, leader: Deployed) => boolean;
+  /** The leaders that it is compared with. By default, any. */
+  readonly competesWith?: (leader: Design) => boolean;
+}
+
+/** The first candidate consists of all designs that no challenger includes. These follow it, the simplest first. */
+export const challengers: readonly Challenger[] = [
+  {
+    id: 'time-partitions',
+    includes: hasPartitionedInbox,
+    appliesTo: allowsPartitions,
+    competesWith: competesWithPartitions,
+    beats: partitionsBeat,
+  },
+];
+
+const isChallenger = (design: Design): boolean => challengers.some(({ includes }) => includes(design));
+
+/**
+ * The designs that can be recommended for a profile, the preferred first. Those of a challenger are among them only
+ * while the profile names it, and still have to meet the criteria as well as the others do.
+ */
+export const listAdvisable = memoize((profile): readonly Design[] => {
+  const advisable = simplestFirst.filter(({ objection }) => objection?.(profile) === undefined);
+  const preferred = challengers.find(({ id }) => id === profile.challenger);
+  return [
+    ...advisable.filter((design) => preferred?.includes(design)),
+    ...advisable.filter((design) => !isChallenger(design)),
+  ];
+});

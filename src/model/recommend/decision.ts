@@ -1,0 +1,52 @@
+// The decision: size each candidate, keep the best, and then size the design that the profile states, if there is one.
+// `candidates.ts` lists the candidates, `criteria.ts` ranks the designs within one, and `thresholds.ts` has the numbers.
+import type { Design } from '../designs/design.ts';
+import type { Profile, Values } from '../inputs/profile.ts';
+import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
+import { challengers } from './candidates.ts';
+import { chooseDesigns, type ChooseDesigns, recommendDesign, selectOnly } from './choice.ts';
+import { reopen, restate } from './restate.ts';
+import { type Configuration, size, toDeployed } from './sizing.ts';
+
+const chooseRecommended: ChooseDesigns = (context) => selectOnly(recommendDesign(context));
+
+/** @param first the sized candidate that consists of the designs without a challenger */
+function rankCandidates(open: Profile, first: Configuration): Configuration {
+  let leader = first;
+  for (const { id, includes, appliesTo, competesWith, beats } of challengers) {
+    if (!appliesTo(open) || competesWith?.(leader.choice.selected) === false) continue;
+    const sized = size({ ...open, challenger: id }, chooseRecommended);
+    if (includes(sized.choice.selected) && beats(toDeployed(sized), toDeployed(leader))) leader = sized;
+  }
+  return leader;
+}
+
+/**
+ * Chooses or assumes what the profile does not set. The windows follow from the delays alone, the design from the
+ * windows, and the batch size, partition interval and shards from the design.
+ */
+export function configure(stated: Profile): Configuration {
+  const withWindow = reopen(stated);
+  const open = unshareWindow(withWindow);
+
+  // The values that suit a stated design must not influence the recommendation, which is therefore sized without it.
+  const asStated = size(open, chooseDesigns);
+  const winner = rankCandidates(open, asStated.choice.stated ? size(open, chooseRecommended) : asStated);
+  const { challenger } = winner.context.profile;
+
+  // A cleanup that the profile describes is a stated design only if it differs from the winner's.
+  const isWinnerSelected = challenger !== undefined && chooseDesigns(winner.context).stated === undefined;
+  const selected =
+    challenger === undefined ? asStated : isWinnerSelected ? winner : size({ ...open, challenger }, chooseDesigns);
+  const choice = { ...selected.choice, recommended: winner.choice.recommended };
+
+  // A window that the dedup table shares sizes it, but has no say in the design.
+  return followsWindow(withWindow) ? size({ ...withWindow, challenger }, () => choice) : { ...selected, choice };
+}
+
+/** Like `configure`, but for the given design, whether or not the planner would select it. */
+export const configureFor = (profile: Profile, design: Design): Configuration =>
+  size(reopen(profile), () => selectOnly(design));
+
+/** Plans again with these values, as if the user had stated them. */
+export const reconfigure = (profile: Profile, values: Values): Configuration => configure(restate(profile, values));
