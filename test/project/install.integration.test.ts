@@ -131,7 +131,7 @@ for (const name of ['atLeastOnce', 'keyedInbox'] as const) console.log(figures.g
 describe('the tarball, installed in a service with old drivers', { timeout }, () => {
   const project = join(scratch, 'service');
   const cli = join(project, 'node_modules/.bin/dedup-planner');
-  const old = { pg: '8.11.0', redis: '4.7.1', amqplib: '0.10.9', mysql2: '2.3.3', kafkajs: '1.16.0' };
+  const old = { pg: '8.11.0', redis: '4.7.1', amqplib: '0.10.9', mysql2: '2.3.3' };
   const lockFile = v.object({ packages: v.record(v.string(), v.object({ version: v.optional(v.string()) })) });
   const readLocked = () =>
     v.parse(lockFile, JSON.parse(readFileSync(join(project, 'package-lock.json'), 'utf8'))).packages;

@@ -14,9 +14,7 @@ export const drivers = {
   '@nats-io/transport-node': { oldest: '3.0', tested: '3.4.0' },
   '@platformatic/kafka': { oldest: '1.35', tested: '1.35.0' },
   amqplib: { oldest: '0.10', tested: '2.3.1' },
-  kafkajs: { oldest: '2.0', tested: '2.2.4' },
   mysql2: { oldest: '3.2', tested: '3.24.5' },
-  nats: { oldest: '2.22', tested: '2.29.3' },
   'node-sqlite3-wasm': { oldest: '0.8', tested: '0.8.60' },
   pg: { oldest: '8.11', tested: '8.23.1' },
   redis: { oldest: '5.0', tested: '6.3.1' },
@@ -46,9 +44,6 @@ const isOlder = (version: string, oldest: string): boolean =>
 /** Yarn Plug'n'Play throws the CommonJS error code, MODULE_NOT_FOUND, even for an ES module import. */
 const isMissing = (error: unknown): boolean => ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(codeOf(error));
 
-/** A client library for a database or broker: its npm packages, and a function that imports them. */
-export type Client<Loaded> = readonly [packages: readonly DriverName[], load: () => Promise<Loaded>];
-
 async function reportUnusable(packages: readonly DriverName[], problem: string): Promise<StoreError> {
   const { installAdvice } = await import('./install-advice.ts');
   const tested = packages.map((name) => `${name}@${drivers[name].tested}`);
@@ -56,36 +51,29 @@ async function reportUnusable(packages: readonly DriverName[], problem: string):
 }
 
 /**
- * Loads the first client that is installed and new enough.
+ * Loads a driver, if it is installed and new enough.
+ * @param names its npm packages
  * @throws StoreError that says what to install.
  */
-export async function loadClient<Loaded>(
-  clients: readonly [Client<Loaded>, ...Client<Loaded>[]],
+export async function loadDriver<Loaded>(
+  names: DriverName | readonly DriverName[],
+  load: () => Promise<Loaded>,
   readVersion = findVersion,
 ): Promise<Loaded> {
-  let outdatedError: StoreError | undefined;
-  for (const [packages, load] of clients) {
-    const oldPackage = packages.find((name) =>
-      isOlder(readVersion(name) ?? drivers[name].tested, drivers[name].oldest),
+  const packages = [names].flat();
+  const outdated = packages.find((name) => isOlder(readVersion(name) ?? drivers[name].tested, drivers[name].oldest));
+  if (outdated !== undefined) {
+    throw await reportUnusable(
+      packages,
+      `the driver "${outdated}" is version ${readVersion(outdated)}, but this command needs ${drivers[outdated].oldest} or later. ` +
+        'If your own code needs the older one, install dedup-planner and the driver in another directory. Otherwise, upgrade it',
     );
-    if (oldPackage !== undefined) {
-      outdatedError ??= await reportUnusable(
-        packages,
-        `the driver "${oldPackage}" is version ${readVersion(oldPackage)}, but this command needs ${drivers[oldPackage].oldest} or later. ` +
-          'If your own code needs the older one, install dedup-planner and the driver in another directory. Otherwise, upgrade it',
-      );
-      continue;
-    }
-    try {
-      return await load();
-    } catch (error) {
-      if (!isMissing(error)) throw error;
-    }
   }
-  const [[packages]] = clients;
-  throw outdatedError ?? (await reportUnusable(packages, `the driver "${packages.join('" with "')}" is not installed`));
+  try {
+    return await load();
+  } catch (error) {
+    throw isMissing(error)
+      ? await reportUnusable(packages, `the driver "${packages.join('" with "')}" is not installed`)
+      : error;
+  }
 }
-
-/** Loads the driver of a system that has only one client library. It throws as `loadClient` does. */
-export const loadDriver = <Loaded>(name: DriverName, load: () => Promise<Loaded>): Promise<Loaded> =>
-  loadClient([[[name], load]]);

@@ -8,7 +8,6 @@ import { ServerGroup } from '../../../scripts/integration/server-group.mjs';
 import { parseBroker } from '../../../src/tools/drill/brokers/address.ts';
 import { natsPermissions } from '../../../src/tools/drill/brokers/errors.ts';
 import { openBroker } from '../../../src/tools/drill/brokers/index.ts';
-import { starter } from '../../cli/built-program.ts';
 import { createDecoys } from '../connections/decoys.ts';
 import { kafkaListeners, services, tlsFiles } from '../../services.ts';
 import { runPassingDrill, startDrill } from './command.ts';
@@ -41,6 +40,7 @@ async function startNats(name: string, config: object): Promise<string> {
   return host;
 }
 
+const withoutClients = install(['pg', 'kafkajs']);
 const secret = 'correct-horse-battery';
 const ca = `sslrootcert=${tlsFiles.certificate}`;
 const tokenNats = await startNats('token', {
@@ -70,29 +70,22 @@ const onKafka = {
 };
 const onNats = { ...onKafka, preset: 'jetstream-to-postgres', set: 'source.deliveries=5' };
 
-describe.concurrent.each([
-  ['the maintained clients', starter],
-  ['only kafkajs and nats', install(['pg', 'kafkajs', 'nats'])],
-])('with %s', { timeout: 300_000 }, (_clients, program) => {
-  const tryConnecting = (broker: string) =>
-    startDrill({ clean: true, broker, database: emptyDatabase.url }, program).done;
+describe.concurrent('the clients of Kafka and NATS', { timeout: 300_000 }, () => {
+  const tryConnecting = (broker: string) => startDrill({ clean: true, broker, database: emptyDatabase.url }).done;
 
   test('a drill runs on Kafka with TLS and SCRAM-SHA-512', async () => {
     const broker = `kafkas://${kafkaListeners.sasl}?sasl.mechanism=SCRAM-SHA-512&${ca}`;
-    const document = await runPassingDrill({ ...onKafka, broker, cause: 'replay' }, program);
+    const document = await runPassingDrill({ ...onKafka, broker, cause: 'replay' });
     expect(JSON.stringify(document)).not.toContain(new URL(broker).password);
   });
 
   test('a drill runs on NATS with the permissions that it advises', async () => {
-    const document = await runPassingDrill(
-      { ...onNats, broker: `nats://advised:${secret}@${restrictedNats}` },
-      program,
-    );
+    const document = await runPassingDrill({ ...onNats, broker: `nats://advised:${secret}@${restrictedNats}` });
     expect(document.broker).toMatch(/^NATS \d/);
   });
 
   test.each(['no-subscribe', 'no-api', 'no-ack'])('a missing NATS permission is reported: %s', async (user) => {
-    const outcome = await startDrill({ ...onNats, broker: `nats://${user}:${secret}@${restrictedNats}` }, program).done;
+    const outcome = await startDrill({ ...onNats, broker: `nats://${user}:${secret}@${restrictedNats}` }).done;
     expect(outcome).toMatchObject({
       code: 3,
       stderr: expect.stringMatching(/denied permission.*Allow publish on dedup_planner\.>/),
@@ -100,7 +93,7 @@ describe.concurrent.each([
   });
 
   test('a session timeout that Kafka rejects is reported', async () => {
-    const outcome = await startDrill({ ...onKafka, broker: `${services.kafka}?session.timeout.ms=3500` }, program).done;
+    const outcome = await startDrill({ ...onKafka, broker: `${services.kafka}?session.timeout.ms=3500` }).done;
     expect(outcome).toMatchObject({ code: 3, stderr: expect.stringContaining('group.min.session.timeout.ms') });
   });
 
@@ -133,9 +126,14 @@ describe.concurrent.each([
   });
 });
 
-test('without a client, drill names the maintained one', async () => {
-  const outcome = await startDrill({ ...onKafka, broker: services.kafka }, install(['pg'])).done;
-  expect(outcome).toMatchObject({ code: 3, stderr: expect.stringMatching(/npm install.*@platformatic\/kafka/) });
+test.each([
+  ['Kafka', { ...onKafka, broker: services.kafka }, /npm install.*@platformatic\/kafka/],
+  ['NATS', { ...onNats, broker: services.nats }, /npm install.*@nats-io\/transport-node.*@nats-io\/jetstream/],
+])('without its client for %s, drill says what to install, even beside KafkaJS', async (_, flags, advice) => {
+  expect(await startDrill(flags, withoutClients).done).toMatchObject({
+    code: 3,
+    stderr: expect.stringMatching(advice),
+  });
 });
 
 test.concurrent.for(['rabbitmq', 'redis'] as const)(

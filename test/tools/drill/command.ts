@@ -7,9 +7,6 @@ import type { Outcome } from '../../cli/program.ts';
 
 export type Flags = Readonly<Record<string, string | number | true>>;
 
-/** kafkajs sets a timer to -1 minus the current time, which Node.js 24 reports. Only a copy of the program uses that driver. */
-const kafkajsWarning = /\(node:\d+\) TimeoutNegativeWarning: -\d{13} is a negative number\..*?was created\) /;
-
 /** Starts `drill` in the built CLI. */
 export function startDrill(
   flags: Flags,
@@ -25,21 +22,13 @@ export function startDrill(
   child.stderr.on('data', (text: Buffer) => (output.stderr += text.toString().replaceAll(/\s+/g, ' ')));
   return {
     child,
-    done: new Promise((resolve) =>
-      child.once('close', (code) =>
-        resolve({
-          code: code ?? -1,
-          ...output,
-          stderr: program === starter ? output.stderr : output.stderr.replace(kafkajsWarning, ''),
-        }),
-      ),
-    ),
+    done: new Promise((resolve) => child.once('close', (code) => resolve({ code: code ?? -1, ...output }))),
   };
 }
 
 /** Runs a drill in which the design must skip duplicates and apply every message once. */
-export async function runPassingDrill(flags: Flags, program?: string): Promise<DrillDocument> {
-  const { code, stdout, stderr } = await startDrill({ seed: 7, format: 'json', ...flags }, program).done;
+export async function runPassingDrill(flags: Flags): Promise<DrillDocument> {
+  const { code, stdout, stderr } = await startDrill({ seed: 7, format: 'json', ...flags }).done;
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
   const document = v.parse(drillSchema, JSON.parse(stdout));
   expect(document.design).toMatchObject({ appliedTwice: 0, lost: 0, deadLettered: 0, unfinished: 0 });

@@ -27,10 +27,7 @@ const diagnoses: readonly (readonly [RegExp, Diagnosis])[] = [
   [/SASL/i, ['authentication', 'rejected the login', 'Check the user name, password and sasl.mechanism in the URL.']],
   [/Handshake terminated by server: 403|authorization.violation/i, loginRejected],
   [/ACCESS.REFUSED|permissions.violation|authorization failed|not authorized/i, ['privilege', 'denied permission']],
-  [
-    /does not support 'tls'|SERVER_OPT_NA/,
-    ['refused', 'does not support TLS', 'Enable TLS on the server, or use nats://.'],
-  ],
+  [/does not support 'tls'/, ['refused', 'does not support TLS', 'Enable TLS on the server, or use nats://.']],
   [
     /jetstream (is )?not enabled|^503 |no responders/i,
     ['refused', 'has no JetStream for this account', 'Enable JetStream.'],

@@ -1,9 +1,10 @@
+import type { JsMsg } from '@nats-io/jetstream';
 import * as v from 'valibot';
 import { messageOf } from '../../connections/driver.ts';
 import { spacePrefix } from '../../connections/scratch-name.ts';
 import { type Broker, type BrokerAdapter, consumerGroups, type QueueSettings } from './broker.ts';
 import { decodePayload, type Delivery, encodePayload } from './message.ts';
-import { connectNats, type NatsClient, type StreamMessage, watchErrors } from './nats-client.ts';
+import { connectNats, type NatsClient, watchErrors } from './nats-client.ts';
 
 const durable = consumerGroups.main;
 const advisorySchema = v.object({ stream_seq: v.number() });
@@ -128,7 +129,7 @@ export const jetstream: BrokerAdapter = {
         // The client's buffer excludes messages that are being processed or waiting for a batch acknowledgement.
         const buffer = Math.max(1, prefetch - concurrency - batched);
         const messages = await consumer.consume({ max_messages: buffer, expires: 5000 });
-        const received = new WeakMap<Delivery, StreamMessage>();
+        const received = new WeakMap<Delivery, JsMsg>();
         const inProgress = new Set<Promise<unknown>>();
         const read = async (): Promise<void> => {
           for await (const message of messages) {

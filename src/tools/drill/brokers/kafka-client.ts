@@ -2,7 +2,7 @@ import type { BrokerAddress } from './address.ts';
 import type { Handler, SubscribeOptions } from './broker.ts';
 import type { LogPosition } from './message.ts';
 
-/** What a drill needs from a Kafka client library. */
+/** What a drill needs from the Kafka client. */
 export interface KafkaClient {
   readonly connectAdmin: () => Promise<KafkaAdmin>;
   /** Resolves after the first assignment, and then feeds the handler until the member leaves. */

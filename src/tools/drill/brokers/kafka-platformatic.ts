@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { Admin, BaseOptions, Producer } from '@platformatic/kafka';
 import { defaultLimits } from '../../connections/driver.ts';
+import { loadDriver } from '../../connections/load-driver.ts';
 import { loadTlsOptions } from '../../connections/tls.ts';
 import { closeAfter } from '../closing.ts';
 import type { BrokerAddress } from './address.ts';
@@ -16,8 +17,8 @@ import { PollLoop } from './kafka-poll-loop.ts';
 const requestMilliseconds = 30_000;
 const latestOffset = -1n;
 
-export async function loadPlatformatic(address: BrokerAddress): Promise<KafkaClient> {
-  const kafka = await import('@platformatic/kafka');
+export async function loadKafka(address: BrokerAddress): Promise<KafkaClient> {
+  const kafka = await loadDriver('@platformatic/kafka', () => import('@platformatic/kafka'));
   const { servers, username, password, mechanism = 'PLAIN' } = address;
   const tls = loadTlsOptions(address.tls);
   const sessionTimeout = getSessionMilliseconds(address);

@@ -1,18 +1,9 @@
 import { waitFor } from '../../connections/driver.ts';
 import { spacePrefix } from '../../connections/scratch-name.ts';
-import type { BrokerAddress } from './address.ts';
 import { type BrokerAdapter, consumerGroups } from './broker.ts';
 import { encodePayload, findNextOffsets } from './message.ts';
-import { getSessionMilliseconds, type GroupMember, type KafkaAdmin, type KafkaClient } from './kafka-client.ts';
-import { loadKafkajs } from './kafka-kafkajs.ts';
-import { loadPlatformatic } from './kafka-platformatic.ts';
-import { loadClient } from '../../connections/load-driver.ts';
-
-const loadKafka = (address: BrokerAddress): Promise<KafkaClient> =>
-  loadClient([
-    [['@platformatic/kafka'], () => loadPlatformatic(address)],
-    [['kafkajs'], () => loadKafkajs(address)],
-  ]);
+import { getSessionMilliseconds, type GroupMember, type KafkaAdmin } from './kafka-client.ts';
+import { loadKafka } from './kafka-platformatic.ts';
 
 const nameGroup = (topic: string, group: string): string => `${topic}_${group}`;
 
