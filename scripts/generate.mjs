@@ -1,5 +1,5 @@
 // Writes src/generated/, which the CLI, the library, the page and the tests all import. Run from the project root.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { runStep } from './build/step.mjs';
 import { runTypeScript } from './run-typescript.mjs';
 
@@ -7,16 +7,11 @@ const data = ['src/systems/**/*.yaml', 'presets', 'prices'];
 const pageFiles = 'src/generated/page-*';
 
 await runStep('data', [...data, 'src/generated', `!${pageFiles}`], async () => {
-  // The model imports the modules that are generated from it. A copy from an older checkout may no longer load.
-  writeFileSync('src/generated/formulas.ts', 'export const formulas = {};\n');
-  writeFileSync('src/generated/formula-trees.ts', 'export const formulaTrees = {};\n');
-  writeFileSync('src/generated/design-choices.ts', 'export const designChoices = [], designNames = [];\n');
-  writeFileSync('src/generated/prices.ts', 'export const listPriceFiles = () => [];\n');
-  // The defaults of the systems are checked by the reader of profiles, which imports the systems and libraries.
-  writeFileSync('src/generated/systems.ts', 'export const systemRecords = new Map();\n');
-  writeFileSync('src/generated/libraries.ts', 'export const libraries = [];\n');
-  writeFileSync('src/generated/names.ts', 'export const systemNames = [];\n');
-  return [...(await runTypeScript('scripts/generate/model.ts')), ...(await runTypeScript('scripts/generate/main.ts'))];
+  // Each stage imports only what the earlier ones have written.
+  const sources = [];
+  for (const stage of ['data', 'model', 'main', 'check'])
+    sources.push(...(await runTypeScript(`scripts/generate/${stage}.ts`)));
+  return sources;
 });
 
 // The page also imports the reports, whose changes do not concern the step above.

@@ -1,16 +1,14 @@
 import { parse } from 'mathjs/number';
-import { hashShape, splitExpression } from '../../src/model/formula/compile.ts';
+import { hashStructure, splitExpression } from '../../src/model/formula/shape.ts';
 import { unaryVocabulary, vocabulary } from '../../src/model/formula/vocabulary.ts';
-import { hashStructure } from '../../src/model/formula/syntax.ts';
 import { encodeTree, listReferencedNames, translateAbsence, translateValue } from './translate.ts';
 import { listFormulas } from '../../src/model/plan/known-figures.ts';
-import { allDesigns } from '../../src/model/designs/index.ts';
 
 /** Every shape of formula as a function, so that planning needs neither mathjs nor `eval`. */
 export function generateFormulas(): string {
   const expressions = new Set(listFormulas().map(({ expression }) => expression));
-  const shapes = new Set([...expressions].map((expression) => splitExpression(expression).shape));
-  if (new Set([...shapes].map(hashShape)).size < shapes.size) throw new Error('Two formulas have the same hash.');
+  const keys = new Map([...expressions].map(splitExpression).map(({ shape, key }) => [shape, key]));
+  if (new Set(keys.values()).size < keys.size) throw new Error('Two formulas have the same hash.');
   const entries = [...new Set([...expressions].map(generateEntry))].join('\n');
   const called = Object.keys({ ...vocabulary, ...unaryVocabulary }).filter((name) => entries.includes(`${name}(`));
   return `import type { Formula } from '../model/formula/formula.ts';
@@ -25,7 +23,7 @@ ${entries}
 
 function generateEntry(expression: string): string {
   const tree = parse(expression);
-  const { shape, reads } = splitExpression(expression);
+  const { shape, key, reads } = splitExpression(expression);
   const names = listReferencedNames(tree);
   // The planner finds the names without a parser, so the parser has to confirm them here.
   if (names.join() !== reads.join()) {
@@ -33,7 +31,7 @@ function generateEntry(expression: string): string {
   }
   const value = translateValue(tree, (name) => `values[at[${reads.indexOf(name)}]!]!`);
   return `  // ${shape}
-  '${hashShape(shape)}': [
+  '${key}': [
     (values, ${reads.length === 0 ? '_at' : 'at'}, slot) => { values[slot] = ${value}; },
     ${absenceFunction(translateAbsence(tree, (name) => `lacks(${reads.indexOf(name)})`))},
   ],`;
@@ -50,12 +48,4 @@ export function generateTrees(): string {
     if ((trees[hashStructure(expression)] ??= tree) !== tree) throw new Error('Two formulas have the same hash.');
   }
   return `export const formulaTrees: Readonly<Record<string, string>> = ${JSON.stringify(trees)};`;
-}
-
-/** The values of the `design` input. Inputs are below designs in the import order, so they cannot read the registry. */
-export function generateDesignChoices(): string {
-  const choices = new Set(allDesigns.flatMap(({ id, choices: own = [] }) => [id, ...own]));
-  const names = new Set(allDesigns.flatMap(({ id, choices: own = [id] }) => own));
-  return `export const designChoices = ${JSON.stringify([...choices].toSorted())} as const;
-export const designNames = ${JSON.stringify([...names].toSorted())} as const;`;
 }

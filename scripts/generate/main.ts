@@ -1,24 +1,17 @@
+// The third stage: what is derived from the complete model.
 import { writeFileSync } from 'node:fs';
 import { generateHclGrammar } from './assets.ts';
 import { generateIds } from './ids.ts';
 import { generateLibraries } from './libraries.ts';
-import { generateNames } from './names.ts';
 import { generatePresets } from './presets.ts';
-import { generatePrices } from './prices.ts';
-import { generateSystems } from './systems.ts';
 import { writeModule } from './write-module.ts';
 
 writeModule('ids', generateIds());
-const systems = generateSystems();
-writeModule('systems', systems.records);
-writeModule('sources', systems.sources);
-writeModule('names', generateNames(systems.ids, systems.cited));
 writeModule('libraries', generateLibraries());
 const presets = generatePresets();
 writeModule('presets', presets.texts);
 writeModule('bare-presets', presets.bareTexts);
 writeModule('preset-trees', presets.trees);
-writeModule('prices', generatePrices());
 const grammar = generateHclGrammar();
 writeModule('hcl-grammar', grammar.text);
 // The build sees this asset only as a string, but needs its source for the license notices.

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as v from 'valibot';
-import { roles, type SystemName, systemTraits } from '../../src/model/inputs.ts';
+import { roles, type SystemName, systemTraits } from '../../src/model/inputs/system.ts';
 import { listFacts } from '../../src/systems/system.ts';
 import { readDataFile } from './data-file.ts';
 import {
@@ -11,6 +11,7 @@ import {
   inputPath,
   listFactIds,
   scalar,
+  type ModelChecks,
   type Sources,
   text,
 } from './system-schema.ts';
@@ -35,7 +36,7 @@ const names = v.array(
 
 const question = v.strictObject({ role: v.picklist(roles), part: text, choices: v.array(id) });
 
-export function generateNames(systemIds: readonly string[], sources: Sources): string {
+export function generateNames(systemIds: readonly string[], sources: Sources, model?: ModelChecks): string {
   const group = v.pipe(
     v.strictObject({
       system: v.exactOptional(v.picklist(systemIds, ({ received }) => `unknown system ${received}`)),
@@ -60,9 +61,11 @@ export function generateNames(systemIds: readonly string[], sources: Sources): s
       return {
         ...member,
         ...meaning,
-        ...(defaults !== undefined && { defaults: parse(defineDefaultsSchema(ids), defaults, [...path, 'defaults']) }),
+        ...(defaults !== undefined && {
+          defaults: parse(defineDefaultsSchema(ids, model), defaults, [...path, 'defaults']),
+        }),
         ...(requires !== undefined && {
-          requires: parse(v.array(defineRequirementSchema(ids)), requires, [...path, 'requires']),
+          requires: parse(v.array(defineRequirementSchema(ids, model)), requires, [...path, 'requires']),
         }),
         facts: listFacts(groups),
       };

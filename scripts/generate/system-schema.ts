@@ -1,18 +1,22 @@
 import * as v from 'valibot';
-import { allDesigns, listDesignNames } from '../../src/model/index.ts';
+import { inputAt, type InputPath } from '../../src/model/inputs/index.ts';
 import {
+  type DefaultValue,
   designIds,
   guessedInputs,
-  inputAt,
-  listPlaceholders,
   roles,
-  systemTraits,
-  type DefaultValue,
-  type InputPath,
   type SystemRequirement,
-} from '../../src/model/inputs.ts';
-import { readDefault } from '../../src/profile/system-defaults.ts';
+  systemTraits,
+} from '../../src/model/inputs/system.ts';
+import { listPlaceholders } from '../../src/model/inputs/template.ts';
 import { convertedOptions, type FactGroup, type SystemRecord } from '../../src/systems/system.ts';
+
+/** The checks that need the planner. It imports the systems, so they are generated without these and checked later. */
+export interface ModelChecks {
+  readonly findValueProblem: (path: string, written: string) => string | undefined;
+  /** The names of all designs and their parts. */
+  readonly designs: readonly string[];
+}
 
 export const text = v.pipe(v.string(), v.nonEmpty('is empty'));
 export const id = v.pipe(
@@ -105,14 +109,8 @@ export const listFactIds = (groups: readonly FactGroup[]): readonly string[] =>
 const findRepeatedFact = (groups: readonly FactGroup[]): string | undefined =>
   listFactIds(groups).find((each, index, all) => all.indexOf(each) < index);
 
-function findValueProblem(path: string, written: string): string | undefined {
-  const reading = readDefault(path, written);
-  return reading?.ok === false ? `"${written}" is not a value of ${path}: ${reading.problems[0]?.message}` : undefined;
-}
-
 const hop = v.picklist(['removed', 'removed-within-window', 'left', 'not-applicable']);
 const design = v.picklist(designIds);
-const designOrPart = v.picklist([...new Set(allDesigns.flatMap(listDesignNames))]);
 const applicability = v.exactOptional(v.strictObject({ path: inputPath, is: v.array(scalar) }));
 
 const window = v.strictObject({
@@ -156,9 +154,12 @@ const sentence = v.pipe(
 );
 const switchedOn = v.exactOptional(v.literal(true));
 
-export const defineRequirementSchema = (factIds: readonly string[]): v.GenericSchema<unknown, SystemRequirement> =>
+export const defineRequirementSchema = (
+  factIds: readonly string[],
+  model?: ModelChecks,
+): v.GenericSchema<unknown, SystemRequirement> =>
   v.pipe(
-    defineRequirementFields(factIds),
+    defineRequirementFields(factIds, model),
     v.transform(({ because, otherwise, ...entry }) => {
       const reason = because === undefined ? otherwise && `; otherwise, ${otherwise}` : `, because ${because}`;
       return reason === undefined ? entry : { condition: entry.text, ...entry, text: entry.text + reason };
@@ -168,12 +169,15 @@ export const defineRequirementSchema = (factIds: readonly string[]): v.GenericSc
 /** A record gives the reason apart from the condition, so that a summary can leave it out. */
 type RequirementFields = SystemRequirement & { readonly because?: string; readonly otherwise?: string };
 
-const defineRequirementFields = (factIds: readonly string[]): v.GenericSchema<unknown, RequirementFields> =>
+const defineRequirementFields = (
+  factIds: readonly string[],
+  model?: ModelChecks,
+): v.GenericSchema<unknown, RequirementFields> =>
   v.strictObject({
     id,
     replaces: v.exactOptional(v.array(id)),
     role: v.exactOptional(v.picklist(roles)),
-    designs: v.exactOptional(v.array(designOrPart)),
+    designs: v.exactOptional(v.array(model === undefined ? text : v.picklist(model.designs))),
     fact: citeFact(factIds),
     text: sentence,
     condition: v.exactOptional(sentence),
@@ -204,7 +208,10 @@ const defineRequirementFields = (factIds: readonly string[]): v.GenericSchema<un
     skipsFailures: switchedOn,
   });
 
-export const defineDefaultsSchema = (factIds: readonly string[]): v.GenericSchema<unknown, DefaultValue[]> =>
+export const defineDefaultsSchema = (
+  factIds: readonly string[],
+  model?: ModelChecks,
+): v.GenericSchema<unknown, DefaultValue[]> =>
   spliced(
     v.pipe(
       v.strictObject({
@@ -219,14 +226,17 @@ export const defineDefaultsSchema = (factIds: readonly string[]): v.GenericSchem
         onlyWith: v.exactOptional(v.array(inputPath)),
       }),
       v.check(
-        (entry) => findValueProblem(entry.path, entry.value) === undefined,
-        ({ input }) => findValueProblem(input.path, input.value) ?? '',
+        (entry) => model?.findValueProblem(entry.path, entry.value) === undefined,
+        ({ input }) => model?.findValueProblem(input.path, input.value) ?? '',
       ),
     ),
   );
 
 /** Everything in a record but its facts, to which the rest refers by id. */
-export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<unknown, Omit<SystemRecord, 'facts'>> {
+export function defineRecordSchema(
+  factIds: readonly string[],
+  model?: ModelChecks,
+): v.GenericSchema<unknown, Omit<SystemRecord, 'facts'>> {
   const fact = citeFact(factIds);
   const description = {
     name: text,
@@ -244,10 +254,10 @@ export function defineRecordSchema(factIds: readonly string[]): v.GenericSchema<
     id,
     ...description,
     roles: v.array(v.picklist(roles)),
-    defaults: v.record(v.picklist(roles), defineDefaultsSchema(factIds)),
+    defaults: v.record(v.picklist(roles), defineDefaultsSchema(factIds, model)),
     requires: v.exactOptional(
       v.pipe(
-        v.array(defineRequirementSchema(factIds)),
+        v.array(defineRequirementSchema(factIds, model)),
         v.check(
           (entries) =>
             entries.filter(

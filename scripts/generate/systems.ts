@@ -7,6 +7,7 @@ import {
   defineRecordSchema,
   fileSchema,
   listFactIds,
+  type ModelChecks,
   type Sources,
   sourcesSchema,
 } from './system-schema.ts';
@@ -20,12 +21,12 @@ const readText = (file: string): DataText => ({
 });
 
 /** The records, and the titles that the settings tables cite. */
-export function generateSystems(): Readonly<
-  Record<'records' | 'sources', string> & { ids: readonly string[]; cited: Sources }
-> {
+export function generateSystems(
+  model?: ModelChecks,
+): Readonly<Record<'records' | 'sources', string> & { ids: readonly string[]; cited: Sources }> {
   const sources = readSources(readText(sourcesFile));
   const files = readdirSync(folder).filter((file) => file.endsWith('.yaml') && file !== sourcesFile);
-  const records = readSystems(files.toSorted().map(readText), sources);
+  const records = readSystems(files.toSorted().map(readText), sources, model);
   const titles = Object.fromEntries(Object.entries(sources).map(([id, { source }]) => [id, source]));
   return {
     ids: records.map(({ id }) => id),
@@ -41,7 +42,11 @@ export function readSources(text: DataText): Sources {
 }
 
 /** The validated records of all files, in order. */
-export function readSystems(texts: readonly DataText[], sources: Sources): readonly SystemRecord[] {
+export function readSystems(
+  texts: readonly DataText[],
+  sources: Sources,
+  model?: ModelChecks,
+): readonly SystemRecord[] {
   const factsSchema = defineFactsSchema(sources);
   const fileById = new Map<string, string>();
   return texts.flatMap((text) => {
@@ -50,7 +55,7 @@ export function readSystems(texts: readonly DataText[], sources: Sources): reado
       const path = ['systems', index];
       const { facts: writtenFacts, ...rest } = written;
       const facts = file.parse(factsSchema, writtenFacts, [...path, 'facts']);
-      const record = file.parse(defineRecordSchema(listFactIds(facts)), rest, path);
+      const record = file.parse(defineRecordSchema(listFactIds(facts), model), rest, path);
       const earlier = fileById.get(record.id);
       if (earlier !== undefined) file.fail([...path, 'id'], `duplicate id "${record.id}", first used in ${earlier}`);
       fileById.set(record.id, text.name);

@@ -77,8 +77,9 @@ export { isReadByEngine, findOffsetsObjection, readsKafka } from './designs/log-
 export { derivedInputs } from './evaluation/derived.ts';
 export { contextOf, evaluateProfile, type FigureReader } from './evaluation/evaluation.ts';
 export { inputNumber } from './evaluation/input-values.ts';
-export { commonFigures, sheetFor } from './evaluation/sheet.ts';
-export { isOfSelectedDesign } from './evaluation/worksheet.ts';
+export { commonFigures } from './evaluation/common-figures.ts';
+export { sheetFor } from './evaluation/sheet.ts';
+export { isOfSelectedDesign } from './results/headline.ts';
 export { compileSheet, type SheetFigure } from './formula/compile.ts';
 export type { Bound, Declarations, Figure, FigureDeclaration } from './formula/figure.ts';
 export { evaluateTerm, listOperands, type Operand, simplify, type Term } from './formula/simplify.ts';

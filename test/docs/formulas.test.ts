@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runInMemory } from '../cli/program.ts';
 import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
-import { commonFigures } from '../../src/model/evaluation/sheet.ts';
+import { commonFigures } from '../../src/model/evaluation/common-figures.ts';
 import { allTables } from '../../src/model/designs/index.ts';
 import { modelledStores } from '../../src/model/stores/index.ts';
 import { listTableFormulas } from '../../src/model/tables/scope.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { designNames } from '../../src/generated/design-choices.ts';
+import { design, designNames } from '../../src/model/inputs/design.ts';
 import { allDesigns } from '../../src/model/index.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
@@ -25,6 +25,11 @@ const names: readonly string[] = designNames;
 const others = allDesigns.flatMap(({ id, key }) => [id, key]).filter((name) => !names.includes(name));
 /** A key is part of metric ids, where a dot precedes it. */
 const otherName = new RegExp(`(?<![.\\w-])(?:${others.join('|')})(?![\\w-])`, 'g');
+
+test('the input design takes exactly the names of the declared designs', () => {
+  expect(new Set(designNames)).toEqual(new Set(allDesigns.flatMap(({ id, choices = [id] }) => choices)));
+  expect(new Set(design.design.choices)).toEqual(new Set(allDesigns.flatMap(({ id, choices = [] }) => [id, ...choices])));
+});
 
 test.each([
   ...['plan new/a.yaml', 'plan new/call.yaml', 'diff old/a.yaml new/a.yaml', 'diff old new'].map(

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { modelChecks } from '../../scripts/generate/model-checks.ts';
 import { readSources, readSystems } from '../../scripts/generate/systems.ts';
 
 const sources = readSources({
@@ -42,6 +43,7 @@ const read = (...texts: readonly string[]) =>
   readSystems(
     texts.map((text, index) => ({ name: `${index + 1}.yaml`, text })),
     sources,
+    modelChecks,
   );
 
 test('resolves shared parts and sources, and keeps values as text', () => {

@@ -1,5 +1,5 @@
-import { designNames } from '../../generated/design-choices.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
+import { designNames } from '../inputs/design.ts';
 import type { ChoiceWord } from '../inputs/index.ts';
 import { choice, readOptionalChoice, type Profile } from '../inputs/profile.ts';
 import type { DesignName, NamedDesign } from '../results/named-design.ts';

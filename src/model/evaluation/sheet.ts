@@ -1,72 +1,19 @@
 // Assembles the sheet for a profile: the formulas of all metrics, compiled in dependency order for evaluation.
-import { horizons, observed, window } from '../delivery/delay-figures.ts';
-import { oldestMessages } from '../delivery/oldest-messages.ts';
-import { duplicates, repeats, traffic } from '../delivery/duplicates.ts';
-import { errorFigures } from '../delivery/handler-errors.ts';
-import { crashes, rebalances } from '../delivery/interruptions.ts';
-import { capacity, leases } from '../delivery/lease-figures.ts';
-import { lossFigures } from '../delivery/loss.ts';
-import { relayFigures } from '../delivery/relay-figures.ts';
-import { runFigures } from '../delivery/runs.ts';
-import { declareMissed } from '../designs/coverage.ts';
 import { declareDesign } from '../designs/design-figures.ts';
 import { allDesigns, allTables } from '../designs/index.ts';
-import { selectionFigures } from '../designs/selection-figures.ts';
-import { uniqueKeyFigures } from '../designs/unique-row.ts';
-import { warehouseFigures } from '../designs/warehouse.ts';
-import { compileSheet, listReads, type Sheet } from '../formula/compile.ts';
-import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
+import { compileSheet, type Sheet } from '../formula/compile.ts';
+import type { ScopedDeclaration } from '../formula/figure.ts';
+import { listReads } from '../formula/shape.ts';
 import { inputAt } from '../inputs/index.ts';
 import { memoize } from '../inputs/memoize.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
-import { cleanupFigures, cleanupRuns } from '../tables/cleanup-figures.ts';
 import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
-import { inboxFigures } from '../tables/inbox-figures.ts';
-import { loadSettings } from '../tables/load-settings.ts';
-import { retentionFigures } from '../tables/missed-duplicates.ts';
-import { offsetFigures } from '../tables/offsets.ts';
-import { outboxFigures } from '../tables/outbox.ts';
-import { overhead } from '../tables/overhead.ts';
 import { declareTable, findSizeBasis, type SizeBasis } from '../tables/scope.ts';
-import { dedupTableFigures } from '../tables/dedup-table.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
-import { uncleanedFigures } from '../tables/uncleaned.ts';
+import { commonFigures } from './common-figures.ts';
 import { derivedInputs } from './derived.ts';
-
-/** The formulas that are the same for every store and design, in reading order. */
-export const commonFigures: Declarations = {
-  ...traffic,
-  ...duplicates,
-  ...rebalances,
-  ...crashes,
-  ...leases,
-  ...runFigures,
-  ...errorFigures,
-  ...capacity,
-  ...inboxFigures,
-  ...offsetFigures,
-  ...dedupTableFigures,
-  ...overhead,
-  ...loadSettings,
-  ...cleanupFigures,
-  ...cleanupRuns,
-  ...horizons,
-  ...oldestMessages,
-  ...uncleanedFigures,
-  ...window,
-  ...retentionFigures,
-  ...lossFigures,
-  ...repeats,
-  ...outboxFigures,
-  ...relayFigures,
-  ...observed,
-  ...selectionFigures,
-  ...uniqueKeyFigures,
-  ...warehouseFigures,
-  ...declareMissed(allDesigns.flatMap(({ passes }) => passes ?? [])),
-};
 
 const isInput = (path: string): boolean =>
   derivedInputs.has(path) || inputAt(path)?.kind === 'quantity' || inputAt(path)?.kind === 'switch';

@@ -12,7 +12,7 @@ import {
 import { shareWindow, dedupTableWindowPath } from '../tables/shared-window.ts';
 import { findIntermediate, inputNumber, readInputs, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
-import { isOfSelectedDesign } from './worksheet.ts';
+import { isOfSelectedDesign } from '../results/headline.ts';
 
 type VariedInput = Omit<ResolvedInput, 'value'> & { value: InputValue };
 

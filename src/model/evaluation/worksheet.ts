@@ -1,7 +1,6 @@
 import type { Unit } from '../../units/index.ts';
 import { compileSheet, readResult, type Sheet } from '../formula/compile.ts';
 import type { Figure, ScopedDeclaration } from '../formula/figure.ts';
-import { isHeadlineId } from '../results/headline.ts';
 
 /** A value that comes from a price file or a decision instead of a formula. */
 export interface FixedValue {
@@ -72,7 +71,3 @@ function toWorksheet(sheet: Sheet, lookups: FixedValues, read: Worksheet['read']
     ],
   };
 }
-
-/** Whether a metric describes whichever design is selected. */
-export const isOfSelectedDesign = (id: string): boolean =>
-  /^(?:provision|cost|price|billing)\./.test(id) || isHeadlineId(id);

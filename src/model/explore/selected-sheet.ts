@@ -6,7 +6,7 @@ import { designs } from '../designs/index.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { once } from '../evaluation/once.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
-import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
+import { isOfSelectedDesign } from '../results/headline.ts';
 import { type Evaluate, readResult, type Sheet, type SheetFigure } from '../formula/compile.ts';
 import { inputPaths } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';

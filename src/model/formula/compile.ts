@@ -5,7 +5,7 @@ import { formulas } from '../../generated/formulas.ts';
 import type { FigureDeclaration, ScopedDeclaration } from './figure.ts';
 import type { Formula } from './formula.ts';
 import { inOrder } from './dependencies.ts';
-import { intern } from './intern.ts';
+import { listReads, splitExpression } from './shape.ts';
 
 export interface SheetFigure extends FigureDeclaration {
   readonly id: string;
@@ -47,55 +47,19 @@ export function readResult(
 }
 
 /** A formula linked to slots, which are indexes into one array of values: first the metrics, then the inputs. */
-interface Step extends Pick<Formula, 'compute' | 'isAbsent'> {
+interface Step extends Formula {
   /** The slot that receives the result. */
   readonly slot: number;
   /** The slot of each name that the formula reads. */
   readonly at: readonly number[];
 }
 
-/** The names of inputs and metrics have a dot, and those of constants and functions have none. */
-const dottedName = /\b[A-Za-z]\w*(?:\.\w+)+/g;
-
-/** Replaces each name by its index in `reads`. Formulas of one shape, such as `$0 * $1`, share their generated code. */
-export function splitExpression(expression: string): { readonly shape: string; readonly reads: readonly string[] } {
-  const reads: string[] = [];
-  const shape = expression.replace(dottedName, (name) => {
-    if (!reads.includes(name)) reads.push(intern(name));
-    return `$${reads.indexOf(name)}`;
-  });
-  return { shape, reads };
-}
-
-/** The key of a shape in the generated code, where its text would add 30 kB to each HTML report. This is FNV-1a. */
-export function hashShape(shape: string): string {
-  let hash = 0x81_1c_9d_c5;
-  for (let at = 0; at < shape.length; at++) hash = Math.imul(hash ^ shape.charCodeAt(at), 0x01_00_01_93);
-  return (hash >>> 0).toString(36);
-}
-
-/** Caches formulas by expression, because many tables and sheets use the same expressions. */
-const found = new Map<string, Formula>();
-
-function findFormula({ expression }: FigureDeclaration): Formula {
-  const known = found.get(expression);
-  if (known !== undefined) return known;
-  const { shape, reads } = splitExpression(expression);
-  const code = formulas[hashShape(shape)];
-  if (code === undefined) {
-    throw new Error(
-      `No generated formula for ${expression}. Check that listFormulas() has it, then run "npm run generate".`,
-    );
-  }
-  const formula = { reads, compute: code[0], isAbsent: code[1] };
-  found.set(expression, formula);
-  return formula;
-}
-
-/** The ids that a formula reads. */
-export function listReads(declaration: ScopedDeclaration): readonly string[] {
-  const { reads } = findFormula(declaration);
-  return declaration.scope === undefined ? reads : reads.map(declaration.scope);
+function findFormula({ expression }: FigureDeclaration): readonly [Formula['compute'], Formula['isAbsent']] {
+  const code = formulas[splitExpression(expression).key];
+  if (code !== undefined) return code;
+  throw new Error(
+    `No generated formula for ${expression}. Check that listFormulas() has it, then run "npm run generate".`,
+  );
 }
 
 /** For display only: the expression with ids that `explain` can look up. */
@@ -147,7 +111,7 @@ export function compileSheet(
       ...(isStep && { isStep }),
       reads: [...new Set(names.flatMap(addStepReads))],
     });
-    const { compute, isAbsent } = findFormula(declaration);
+    const [compute, isAbsent] = findFormula(declaration);
     steps.push({ slot, at: names.map(link), compute, isAbsent });
   });
   const inputs = [...inputPositions.keys()];

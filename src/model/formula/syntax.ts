@@ -1,13 +1,8 @@
 import { formulaTrees } from '../../generated/formula-trees.ts';
-import { hashShape } from './compile.ts';
+import { hashStructure, nameOrNumeral } from './shape.ts';
 
 /** A name, a numeral, or an operator or function with its operands. */
 export type Syntax = string | { readonly operator: string; readonly operands: readonly Syntax[] };
-
-const nameOrNumeral = /\d[\d.]*e[-+]\d+|[\w.]+/g;
-
-/** Formulas that differ only in their names and numerals share a tree. */
-export const hashStructure = (expression: string): string => hashShape(expression.replaceAll(nameOrNumeral, '_'));
 
 /**
  * Returns the syntax tree of a built-in formula. mathjs is too large to bundle into the HTML report, so it parses the

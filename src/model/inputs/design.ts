@@ -1,12 +1,28 @@
-import { designChoices } from '../../generated/design-choices.ts';
 import { smallInbox } from '../recommend/thresholds.ts';
 import type { InputDeclaration } from './input.ts';
+import { designIds } from './system.ts';
+
+/** The names by which plans and documents call the designs. */
+export const designNames = [
+  'at-least-once',
+  'at-most-once',
+  'broker-dedup',
+  'broker-transactions',
+  'claim',
+  'idempotent-producer',
+  'inbox-table',
+  'natural-idempotence',
+  'provider-key',
+  'stored-offsets',
+  'stored-offsets-only',
+  'time-partitioned-inbox',
+] as const;
 
 /** The design to review, and the limits up to which the simplest design is recommended. */
 export const design = {
   design: {
     kind: 'choice',
-    choices: designChoices,
+    choices: [...new Set([...designNames, ...designIds])].toSorted(),
     synonyms: {
       inbox: 'inbox-table',
       offsets: 'stored-offsets',

@@ -10,7 +10,7 @@ import { type Design, type DesignContext, hasSeparateKeys } from '../designs/des
 import { designOf } from '../designs/index.ts';
 import { lacksRowRetention } from '../designs/key-place.ts';
 import type { Outcome } from '../diagnosis/change.ts';
-import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
+import { isOfSelectedDesign } from '../results/headline.ts';
 import type { Figure } from '../formula/figure.ts';
 import { inputAt } from '../inputs/index.ts';
 import { GiB, isDatabaseServer, type Price, type Pricing } from '../inputs/prices.ts';

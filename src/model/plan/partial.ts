@@ -2,7 +2,7 @@
 import { designFigure } from '../designs/design-figures.ts';
 import type { Design } from '../designs/design.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
-import { isOfSelectedDesign } from '../evaluation/worksheet.ts';
+import { isOfSelectedDesign } from '../results/headline.ts';
 import type { Figure } from '../formula/figure.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import type { Profile } from '../inputs/profile.ts';

@@ -46,3 +46,7 @@ export const qualifiers = [
 ] as const;
 
 export type Qualifier = (typeof qualifiers)[number];
+
+/** Whether a metric describes whichever design is selected. */
+export const isOfSelectedDesign = (id: string): boolean =>
+  /^(?:provision|cost|price|billing)\./.test(id) || isHeadlineId(id);

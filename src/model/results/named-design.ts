@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { designNames } from '../../generated/design-choices.ts';
+import { designNames } from '../inputs/design.ts';
 import { described, type Shape, text, texts } from './fields.ts';
 
 /** The name of a design, as `--design` takes it. */

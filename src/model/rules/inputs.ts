@@ -3,7 +3,7 @@ import { isQueue } from '../delivery/deliveries.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { namesProvider } from '../designs/provider-key.ts';
 import { causeFigures } from '../evaluation/causes.ts';
-import { commonFigures } from '../evaluation/sheet.ts';
+import { commonFigures } from '../evaluation/common-figures.ts';
 import { findAmbiguity } from '../inputs/ambiguity.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { choice, flag, isDefault, isStated, quantity, type Profile } from '../inputs/profile.ts';

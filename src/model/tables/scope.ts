@@ -1,6 +1,6 @@
 // Turns the generic `table.*` formulas into the metrics of one table: for the outbox, `table.bytes` is `outbox.bytes`.
-import { listReads } from '../formula/compile.ts';
 import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
+import { listReads } from '../formula/shape.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { loadMetrics } from '../stores/load.ts';

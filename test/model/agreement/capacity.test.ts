@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { designChoices } from '../../../src/generated/design-choices.ts';
+import { inputs } from '../../../src/model/inputs/index.ts';
 import { listShortfalls } from '../../../src/model/capacity/feasibility.ts';
 import { designOf } from '../../../src/model/index.ts';
 import type { Given } from '../given.ts';
@@ -47,7 +47,7 @@ test.each(sampleCases(combine(storeIds), 7))(
   },
 );
 
-const named = designChoices.flatMap((name) =>
+const named = inputs.design.choices.flatMap((name) =>
   listDesignsNamed(name)
     .slice(0, 1)
     .filter(({ tables, id }) => tables.length > 0 && id !== name)

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { compileSheet, splitExpression } from '../../../src/model/formula/compile.ts';
+import { compileSheet } from '../../../src/model/formula/compile.ts';
+import { splitExpression } from '../../../src/model/formula/shape.ts';
 
 const compile = (expression: string) =>
   compileSheet(new Map([['a.result', { label: '', unit: '1', expression, note: '', source: '' }]]), () => true);

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
-import { commonFigures, sheetWith } from '../../../src/model/evaluation/sheet.ts';
+import { commonFigures } from '../../../src/model/evaluation/common-figures.ts';
+import { sheetWith } from '../../../src/model/evaluation/sheet.ts';
 import type { Sheet, SheetFigure } from '../../../src/model/formula/compile.ts';
 import { postgres } from '../../../src/model/stores/postgres.ts';
 import {

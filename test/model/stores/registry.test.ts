@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { allTables } from '../../../src/model/designs/index.ts';
-import { commonFigures, sheetFor, sheetWith } from '../../../src/model/evaluation/sheet.ts';
+import { commonFigures } from '../../../src/model/evaluation/common-figures.ts';
+import { sheetFor, sheetWith } from '../../../src/model/evaluation/sheet.ts';
 import { findStore, modelledStores, storeNames, unnamedStore } from '../../../src/model/stores/index.ts';
 import { declareTable } from '../../../src/model/tables/scope.ts';
 import { figuresWith, profileWith } from './inbox-of.ts';
