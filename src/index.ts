@@ -46,7 +46,6 @@ export {
   type Level,
   type MissingInput,
   type NamedDesign,
-  plan,
   type Plan,
   type PlanSummary,
   type QueueAlternative,
@@ -62,7 +61,7 @@ export {
   type Verdict,
   type WindowLimit,
 } from './model/index.ts';
-export { type Sampling, sensitivityOf, withUncertainty } from './model/explore.ts';
+export { type Sampling, withUncertainty } from './model/explore.ts';
 export type { InputPath, InputValue, Origin, Profile, QuantityPath, ResolvedInput } from './model/inputs.ts';
 export { type Fault, InputError, type ProfileText, type ProfileValue, type ProfileValues } from './profile/index.ts';
 export type { PlanDocument } from './documents/plan.ts';
@@ -80,6 +79,7 @@ export type { PublicFigureId as FigureId } from './generated/ids.ts';
 export { type BudgetDefinition, check, type CheckOptions, type CheckResult } from './library/check.ts';
 export { renderDdl, renderDdlFiles } from './library/ddl.ts';
 export { diff } from './library/diff.ts';
+export { plan, sensitivityOf } from './library/plan.ts';
 export type { PlanSource } from './library/plan-source.ts';
 export { readSettings, type Settings } from './library/settings.ts';
 export { solve } from './library/solve.ts';

@@ -1,6 +1,6 @@
 import type { SolveDocument } from '../documents/solve.ts';
 import { InputError } from '../errors/input-error.ts';
-import type { Profile, QuantityPath } from '../model/inputs.ts';
+import { copyProfile, type Profile, type QuantityPath } from '../model/inputs.ts';
 import { rejectFormerPath } from '../profile/migration.ts';
 import { solutionDocument } from '../report/explore/solution.ts';
 import { version } from '../version.ts';
@@ -22,6 +22,6 @@ export async function solve(
   const { readCondition, solveKey } = await import('../gate/index.ts');
   const reading = readCondition(condition, readSourceKind(profile));
   if (!reading.ok) throw new InputError([{ place: 'condition', given: condition, ...reading.problem }]);
-  const solution = solveKey(profile, input, reading.condition);
+  const solution = solveKey(copyProfile(profile), input, reading.condition);
   return solutionDocument(solution, solution.constraint.unit ?? '1', version);
 }

@@ -2,7 +2,7 @@ import type { SweepDocument } from '../documents/sweep.ts';
 import { InputError } from '../errors/input-error.ts';
 import { profileSources } from '../files/profile-files.ts';
 import type { PublicFigureId } from '../generated/ids.ts';
-import { applies, type Profile, type QuantityPath, spellClearly } from '../model/inputs.ts';
+import { copyProfile, applies, type Profile, type QuantityPath, spellClearly } from '../model/inputs.ts';
 import {
   maxSweepCells,
   headlineSheetFor,
@@ -55,7 +55,7 @@ export function sweep(base: Profile, { vary, show }: SweepOptions): SweepDocumen
     path: input,
     text: spellClearly(resolveKey(input), range),
   }));
-  const profile = loadProfile({ base, flags }, profileSources(process.cwd()));
+  const profile = loadProfile({ base: copyProfile(base), flags }, profileSources(process.cwd()));
   const axes = vary.map((range, index) => createAxis(profile, range, index));
   const points = axes.reduce((product, axis) => product * axis.values.length, 1);
   if (points > maxSweepCells) reject('vary', `${points} points exceed the limit of ${maxSweepCells}. Use fewer steps`);

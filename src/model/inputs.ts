@@ -124,5 +124,6 @@ export {
 export { columnDefaults, indexKinds, isUnique, valuePatterns } from './schema/shape.ts';
 export { isVariable, parseSqlType, sqlTypeNames } from './schema/sql-types.ts';
 export { isInputPath } from './inputs/ids.ts';
+export { copyProfile } from './inputs/memoize.ts';
 export { listMeanings, simplifyName, systemNames } from './inputs/names.ts';
 export { createPriceSchema, type PriceSource } from './inputs/price-file.ts';

@@ -31,6 +31,12 @@ const inputSources = new Map<string | undefined, Source>();
 const fieldSources = new Map<keyof Profile, Source>();
 const missingFields = new Source();
 
+/** The profile that `tracked` stands for. Later it stands for another, so a result must not keep it. */
+function readCurrent(): Profile {
+  if (reader === undefined) throw new Error('a memoized function has kept its profile, and read it after it returned');
+  return current;
+}
+
 function recordInput(path: string | undefined): void {
   let source = inputSources.get(path);
   if (source === undefined) inputSources.set(path, (source = new Source()));
@@ -38,12 +44,12 @@ function recordInput(path: string | undefined): void {
 }
 
 /** Stands for the current profile while a result is computed, and records what is read. */
-const tracked: Profile = { inputs: new WatchedInputs(() => current.inputs, recordInput) };
+const tracked: Profile = { inputs: new WatchedInputs(() => readCurrent().inputs, recordInput) };
 
 function trackField(field: keyof Profile): void {
   const source = new Source();
   fieldSources.set(field, source);
-  Object.defineProperty(tracked, field, { enumerable: true, get: () => (source.recordRead(), current[field]) });
+  Object.defineProperty(tracked, field, { enumerable: true, get: () => (source.recordRead(), readCurrent()[field]) });
   // Until now, any result could read this field without leaving a trace.
   missingFields.expireReaders();
 }
@@ -52,6 +58,13 @@ function trackField(field: keyof Profile): void {
 export function expireInput(path: string): void {
   inputSources.get(path)?.expireReaders();
   inputSources.get(undefined)?.expireReaders();
+}
+
+function isCopy(input: ResolvedInput | undefined, earlier: ResolvedInput | undefined): boolean {
+  if (input === undefined || input.path !== earlier?.path) return false;
+  let field: keyof ResolvedInput;
+  for (field in input) if (input[field] !== earlier[field]) return false;
+  return Object.keys(input).length === Object.keys(earlier).length;
 }
 
 function switchTo(profile: Profile): void {
@@ -64,12 +77,26 @@ function switchTo(profile: Profile): void {
   const inputs = [...profile.inputs.values()];
   for (let at = 0; at < inputs.length || at < currentInputs.length; at++) {
     const [input, earlier] = [inputs[at], currentInputs[at]];
-    if (input === earlier) continue;
+    if (input === earlier || isCopy(input, earlier)) continue;
     if (input !== undefined && !currentInputs.includes(input)) expireInput(input.path);
     if (earlier !== undefined && !profile.inputs.has(earlier.path)) expireInput(earlier.path);
   }
   [current, currentInputs] = [profile, inputs];
 }
+
+/**
+ * A profile that shares no input with the caller's. Results are kept by the identity of profiles and inputs, so one
+ * that a caller can still change must be copied before it is planned.
+ */
+export const copyProfile = (profile: Profile): Profile => ({
+  ...profile,
+  inputs: new Map(
+    Array.from(profile.inputs, ([path, input]) => [
+      path,
+      { ...input, value: typeof input.value === 'object' ? structuredClone(input.value) : input.value },
+    ]),
+  ),
+});
 
 /** The result of one pure function for the current profile. */
 export class Memo<Result> extends Source {

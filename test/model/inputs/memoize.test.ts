@@ -1,12 +1,14 @@
 import * as fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import * as library from '../../../src/index.ts';
 import { memoizeContext } from '../../../src/model/designs/memoize-context.ts';
 import { Variation } from '../../../src/model/evaluation/variation.ts';
-import { memoize, memoizeBy } from '../../../src/model/inputs/memoize.ts';
+import { Memo, memoize, memoizeBy } from '../../../src/model/inputs/memoize.ts';
 import { type Profile, quantity, withValues } from '../../../src/model/inputs/profile.ts';
 import { watchInputs } from '../../../src/model/inputs/watched-inputs.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { renderJson } from '../../../src/report/plan/json.ts';
+import { isExhaustive } from '../../effort.ts';
 import { profileOf } from '../given.ts';
 import { drawService, type Service } from '../soundness/services.ts';
 
@@ -78,6 +80,25 @@ it('keeps nothing from a computation that throws', () => {
   }
 });
 
+it('rejects a read of the profile after the computation has returned', () => {
+  const readLater = memoize((profile) => () => readRate(profile))(base);
+  expect(readLater).toThrow('has kept its profile');
+  expect(memoize((profile) => () => profile.systems)({ ...base, systems: {} })).toThrow('has kept its profile');
+});
+
+it('the library plans a profile as it is now, even if it was changed in place', () => {
+  const input = { path: 'workload.throughput', value: 100, written: '100/s', origin: { kind: 'program' } } as const;
+  const mutable = { ...input, value: 100 };
+  const inputs = new Map(base.inputs).set(input.path, mutable);
+  const profile = { ...base, inputs };
+  const readDaily = () => library.plan(profile).figures.get('traffic.perDay')?.value;
+  expect(readDaily()).toBe(8_640_000);
+  mutable.value = 200;
+  expect(readDaily()).toBe(17_280_000);
+  inputs.set(input.path, { ...input, value: 300 });
+  expect(readDaily()).toBe(25_920_000);
+});
+
 it('shows every read to whoever watches the inputs', () => {
   const read = memoize(readRate);
   const onRead = vi.fn();
@@ -104,3 +125,15 @@ it('a plan is the same whatever was planned before it, or before its deferred pa
   const inTurn = services.map((service) => print(planService(service)));
   expect(services.toReversed().map(planService).toReversed().map(print)).toEqual(inTurn);
 });
+
+it.each(Array.from({ length: isExhaustive ? 100 : 4 }, (_, at) => 11 + at))(
+  'a plan is the same with the memo and without it: service %i',
+  (seed) => {
+    const print = () => renderJson(plan(profileOf(drawService(seed).given)), '');
+    const memoized = print();
+    const read = vi.spyOn(Memo.prototype, 'read').mockImplementation((profile, compute) => compute(profile));
+    onTestFinished(() => read.mockRestore());
+    expect(print()).toBe(memoized);
+    expect(read).toHaveBeenCalled();
+  },
+);
