@@ -82,6 +82,7 @@ export function translateValue(node: MathNode, refer: Reference): string {
 export function translateAbsence(node: MathNode, isAbsent: Reference): string | undefined {
   const translate = (child: MathNode): string | undefined => translateAbsence(child, isAbsent);
   const path = pathOf(node);
+  if (path === 'absent') return 'true';
   if (path !== undefined) return constantValues.has(path) ? undefined : isAbsent(path);
   if (isParenthesisNode(node)) return translate(node.content);
   if (isConditionalNode(node)) {

@@ -62,8 +62,7 @@ function restrictPackages(folder) {
 const restrictions = [
   {
     in: (folder) => !/^tools\/(?:connections|measure|drill)$/.test(folder),
-    regex:
-      '^(pg|mysql2|redis|node-sqlite3-wasm|@electric-sql/pglite|amqplib|nats|@nats-io|kafkajs|@platformatic/kafka)(/|$)',
+    regex: '^(pg|mysql2|redis|node-sqlite3-wasm|@electric-sql/pglite|amqplib|@nats-io|@platformatic/kafka)(/|$)',
     message: 'Drivers are imported only in connections, measure and drill.',
   },
   { in: (folder) => folder !== 'tools/observe', regex: '^@duckdb/', message: 'DuckDB is imported only in observe.' },
@@ -81,13 +80,12 @@ const restrictions = [
  * @param {string} directory
  * @param {string} target
  */
-function matchImports(directory, target) {
+function matchImport(directory, target) {
   const path = posix.relative(directory, target);
-  // The thresholds of the decision import nothing, and some are defaults of inputs or constants of formulas.
-  if (target === 'model/recommend' && directory.startsWith('model/'))
-    return { group: [`${path}/**`, `!${path}/thresholds.ts`] };
   const escaped = (path.startsWith('..') ? path : `./${path}`).replaceAll('.', '\\.');
-  return { regex: target === 'model' ? `^${escaped}/[^/]+$` : `^${escaped}/` };
+  // The thresholds of the decision import nothing, and some are defaults of inputs or constants of formulas.
+  if (target === 'model/recommend') return `^${escaped}/(?!thresholds\\.ts$)`;
+  return target === 'model' ? `^${escaped}/[^/]+$` : `^${escaped}/`;
 }
 
 /**
@@ -101,7 +99,7 @@ function restrictImports(directory, folder) {
     ...later
       .filter((target) => target !== folder)
       .map((target) => ({
-        ...matchImports(directory, target),
+        regex: matchImport(directory, target),
         message: `${folder} must not import from ${target}. See scripts/lint/import-order.mjs.`,
       })),
     ...restrictions.flatMap(({ in: appliesIn, ...pattern }) => (appliesIn(folder) ? [pattern] : [])),

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { runInMemory } from '../cli/program.ts';
-import { listKnownFigures } from '../../src/model/plan/known-figures.ts';
+import { listMetricIds } from '../../src/model/plan/known-figures.ts';
 import { commonFigures } from '../../src/model/evaluation/common-figures.ts';
 import { allTables } from '../../src/model/designs/index.ts';
 import { modelledStores } from '../../src/model/stores/index.ts';
@@ -19,7 +19,7 @@ test('docs/formulas.md matches the formulas of the model (UPDATE_GOLDEN=1 rewrit
 
 test('the formula page names every metric, and gives each table formula once', () => {
   const text = readFileSync(page, 'utf8');
-  const names = [...listKnownFigures().keys()];
+  const names = listMetricIds();
   expect(names.filter((name) => !text.includes(`\`${name}\``))).toEqual([]);
   const formulas = [
     commonFigures,
@@ -28,9 +28,10 @@ test('the formula page names every metric, and gives each table formula once', (
   const rows = new Set(
     formulas
       .flatMap((figures) => Object.entries(figures))
-      .map(
-        ([id, { unit, expression, isIntermediate }]) =>
-          `| \`${id}\`${isIntermediate ? ' (intermediate)' : ''} | ${unit} | \`${expression}\` |`,
+      .map(([id, { unit, expression, isIntermediate, isStep }]) =>
+        isStep
+          ? `| _\`${id}\`_ | ${unit} | \`${expression}\` |`
+          : `| \`${id}\`${isIntermediate ? ' (intermediate)' : ''} | ${unit} | \`${expression}\` |`,
       ),
   );
   expect([...rows].filter((row) => text.split(row).length !== 2)).toEqual([]);

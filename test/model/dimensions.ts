@@ -1,5 +1,5 @@
 import * as mathjs from 'mathjs';
-import type { Unit as Amount } from 'mathjs';
+import type { Unit as Amount, MathNode } from 'mathjs';
 import { constants } from '../../src/model/formula/constants.ts';
 import { pathOf } from '../../scripts/generate/translate.ts';
 import type { Unit } from '../../src/units/index.ts';
@@ -54,6 +54,15 @@ function plainOnly(round: (value: number) => number): (value: Quantity) => numbe
   };
 }
 
+/** The last argument times a factor for each of the others. A comparison is a boolean in mathjs. */
+function ofConditions(toFactor: (condition: Quantity) => number): (...values: readonly Quantity[]) => unknown {
+  return (...values) => {
+    const factor = values.slice(0, -1).reduce((product: number, each) => product * toFactor(each), 1);
+    const value = values.at(-1) ?? Number.NaN;
+    return isAmount(value) ? math.multiply(value, factor) : Number(value) * factor;
+  };
+}
+
 /** A whole number but for rounding is that number. */
 const rounded =
   (round: (value: number) => number) =>
@@ -80,7 +89,9 @@ const functions = {
     if (numberOf(value) !== Infinity) return value;
     return isAmount(value) ? math.unit(Number.NaN, value.formatUnits()) : Number.NaN;
   },
-  given: (value: Quantity): number => (isAbsent(value) ? Number.NaN : 1),
+  ifGiven: ofConditions((needed) => (isAbsent(needed) ? Number.NaN : 1)),
+  when: ofConditions(plainOnly(Number)),
+  unless: ofConditions(plainOnly((flag) => 1 - flag)),
   capped: plainOnly((value) => Math.min(1, value)),
   floor: plainOnly(rounded(Math.floor)),
   ceil: plainOnly(rounded(Math.ceil)),
@@ -108,12 +119,13 @@ export function scopeAt(inputs: Inputs): Scope {
 export function withUnits(expression: string, unit: Unit): (scope: Scope) => number {
   const tree = math.parse(expression);
   if (math.isConstantNode(tree) && tree.value === 0) return () => 0; // nothing is nothing in any unit
-  const code = tree
-    .transform((node) => {
-      const path = pathOf(node);
-      return path === undefined ? node : new math.SymbolNode(path);
-    })
-    .compile();
+  const toSymbols = (node: MathNode): MathNode => {
+    const path = pathOf(node);
+    // No value is no value in the unit of the formula.
+    if (path === 'absent' && !isPlain(unit)) return math.parse(`absent * (1 ${written(unit)})`);
+    return path === undefined ? node : new math.SymbolNode(path);
+  };
+  const code = tree.transform(toSymbols).compile();
   return (scope) => {
     const result: unknown = code.evaluate(scope);
     if (isAmount(result) && !isPlain(unit)) return result.toNumber(written(unit));

@@ -69,6 +69,7 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['lease.refusesLate', [0, 1]],
   ['lease.beginsAtHandler', [0, 1]],
   ['lease.withoutLimit', [1]],
+  ['redelivery.follows', [1]],
   ['lease.hasOnlyTimeouts', [1]],
   ['claim.applies', [1]],
   ['sender.drops', [1]],
@@ -354,7 +355,7 @@ export const withOverrides = (): fc.Arbitrary<Inputs> =>
 /** Every figure of the sheet at these inputs. */
 export const evaluated = (inputs: Inputs): Inputs => evaluatedBy(statedSheet, inputs);
 
-function evaluatedBy({ inputs: names, figures, evaluate }: Sheet, inputs: Inputs): Inputs {
+export function evaluatedBy({ inputs: names, figures, evaluate }: Sheet, inputs: Inputs): Inputs {
   const values = new Float64Array(figures.length);
   evaluate(
     names.map((name) => inputs[name] ?? Number.NaN),
@@ -370,8 +371,13 @@ export function agree(one: number, other: number, tolerance = 1e-9): boolean {
   return Math.abs(one - other) <= tolerance * Math.max(Math.abs(one), Math.abs(other));
 }
 
-/** The figures of a sheet that a derivation lacks or disagrees with. */
-export const listDifferences = (sheet: Sheet, inputs: Inputs, derived: Inputs): readonly string[] =>
-  Object.entries(evaluatedBy(sheet, inputs))
-    .filter(([id, value]) => derived[id] === undefined || !agree(value, derived[id]))
-    .map(([id, value]) => `${id} is ${value}, derived ${derived[id]}`);
+/** The figures of a sheet that a derivation lacks or disagrees with. It has steps of its own. */
+export function listDifferences(sheet: Sheet, inputs: Inputs, derived: Inputs): readonly string[] {
+  const values = evaluatedBy(sheet, inputs);
+  return sheet.figures.flatMap(({ id, isStep }) => {
+    const value = values[id] ?? Number.NaN;
+    return isStep || (derived[id] !== undefined && agree(value, derived[id]))
+      ? []
+      : `${id} is ${value}, derived ${derived[id]}`;
+  });
+}

@@ -12,7 +12,7 @@ import {
 } from './random-inputs.ts';
 import { derive } from './second-derivation.ts';
 
-const ids = statedSheet.figures.map(({ id }) => id);
+const ids = statedSheet.figures.flatMap(({ id, isStep }) => (isStep ? [] : id));
 
 const at = (figures: Inputs, id: string): number => figures[id] ?? Number.NaN;
 

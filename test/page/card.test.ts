@@ -81,7 +81,7 @@ it("the comparison excludes the producer's outbox from every design", () => {
   const planned = planPreset('outbox-to-broker', { design: 'stored-offsets' });
   const words = drawComparison(planned);
   // 250 offset updates, and an insert and a delete of a key for each of 250 msg/s.
-  expect(answerOf(planned).comparison.advised?.figures.writes?.value).toBe(750);
+  expect(answerOf(planned).comparison.toBuild?.figures.writes?.value).toBe(750);
   // 250 msg/s × 1 d, and 12 offsets.
   expect(words).toMatch(/→ offsets \+ dedup table 21,600,012 5\.\d+ GB [\d,]+ all 1 d/);
   expect(words).not.toContain('outbox');

@@ -135,6 +135,7 @@ const withoutWindow: Plan = {
   unknownDelays: [],
   verdict: { safe: false, requirements: [] },
   unused: [],
+  steps: new Map(),
   horizons: [
     {
       id: 'redelivery',

@@ -80,10 +80,7 @@ function reprice(saved: PlanSnapshot, { prices, sources }: OperandOptions): Plan
   return {
     ...saved,
     profile: { ...profile, inputs: replaceCosts(saved.profile.inputs, profile.inputs) },
-    figures: replaceCosts(
-      saved.figures,
-      [...figures].filter(([, { isStep }]) => !isStep),
-    ),
+    figures: replaceCosts(saved.figures, figures),
     // The cloud service named by `--cost` can change the dedup store, so the guarantee and risks are assessed again.
     protection: assessProtection({ profile, selected, verdict }),
   };

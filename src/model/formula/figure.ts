@@ -17,7 +17,7 @@ export interface FigureDeclaration {
   readonly statedBy?: string;
   /** A step towards other metrics. `explain` shows it, but its id is not public and can change in any release. */
   readonly isIntermediate?: true;
-  /** An intermediate that only names a part of a longer formula. A plan's JSON and reports leave it out. */
+  /** An intermediate that only names a part of a longer formula. Only `explain` and the reference show it. */
   readonly isStep?: true;
 }
 

@@ -12,7 +12,7 @@ import { diagnose } from '../diagnosis/diagnosis.ts';
 import { reportHidden } from '../diagnosis/hidden.ts';
 import { listUnusedInputs } from '../diagnosis/unused.ts';
 import { listMissingInputs, findUnknownCauses } from '../evaluation/causes.ts';
-import { contextOf } from '../evaluation/evaluation.ts';
+import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { assumedBy, inboxWindowLimit, judgeHorizons, unprotectedBy, withAssumptions } from '../evaluation/horizons.ts';
 import { checkDedupTableWindow, listMissingDelays } from '../evaluation/dedup-table-window.ts';
 import type { Figure } from '../formula/figure.ts';
@@ -88,6 +88,13 @@ export function planToBuild(planned: Plan): Plan {
   return { ...built, findings: planned.findings };
 }
 
+function listSteps({ figures, read }: Evaluation, ofLoad: readonly Figure[]): ReadonlyMap<string, Figure> {
+  const own = figures.flatMap((figure) =>
+    figure.isStep && Number.isFinite(read(figure.id)) ? { ...figure, value: read(figure.id) } : [],
+  );
+  return new Map([...own, ...ofLoad.filter(({ isStep }) => isStep)].map((step) => [step.id, step]));
+}
+
 function describePlan(stated: Profile, configuration: Configuration, options: PlanOptions = {}): Plan {
   const { comparison = true, flipPoints = mostFlipPoints } = options;
   const details = comparison && options.details !== false;
@@ -98,14 +105,14 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const unbounded: string[] = [];
   evaluation.figures.forEach((declaration, position) => {
     const value = evaluation.results[position] ?? Number.NaN;
-    if (value === Infinity && declaration.id.startsWith('duplicates.') && !declaration.isStep)
-      unbounded.push(declaration.id);
+    if (declaration.isStep) return;
+    if (value === Infinity && declaration.id.startsWith('duplicates.')) unbounded.push(declaration.id);
     if (!Number.isFinite(value)) return;
-    const { id, label, unit, expression, note, source, reads, isStep } = declaration;
+    const { id, label, unit, expression, note, source, reads } = declaration;
     // Fields are copied by name, because spreading each declaration would take longer than evaluating all formulas.
     // `bound` and `without` are set if the value is only a bound, because some metrics behind it are unknown.
     const { bound, without } = unknownCauses.of(id, value);
-    const figure = { id, label, unit, expression, note, source, reads, value, ...(isStep && { isStep }) };
+    const figure = { id, label, unit, expression, note, source, reads, value };
     all.set(id, bound === undefined || without === undefined ? figure : { ...figure, bound, without });
   });
   const isProducer = publishesOnly(profile);
@@ -152,7 +159,9 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   // The load and cost metrics describe only the selected design. They go into a copy of the map, because through
   // `context.value` they would be mistaken for those of another design.
   const figures = isProducer ? selectProducerFigures(all) : withoutUnjudged(all, judged);
-  for (const figure of load.listFigures()) if (Number.isFinite(figure.value)) figures.set(figure.id, figure);
+  const ofLoad = load.listFigures().filter(({ value }) => Number.isFinite(value));
+  for (const figure of ofLoad) if (!figure.isStep) figures.set(figure.id, figure);
+  const steps = once(() => listSteps(evaluation, ofLoad));
   markGrowing(profile, selected, figures);
   markPartialSums(judged, figures);
   markPartialLoad(profile, selected, figures);
@@ -162,6 +171,9 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
     profile,
     decisions: listDecisions(configuration),
     figures,
+    get steps() {
+      return steps();
+    },
     horizons,
     unknownDelays: isProducer ? [] : listUnknownDelays(profile, context.value),
     ...(window && { window }),

@@ -243,6 +243,8 @@ export interface Plan {
   readonly decisions: readonly Decision[];
   /** The metrics by id, in the order in which reports list them. A metric that does not apply is absent. */
   readonly figures: IdMap<FigureId, Figure>;
+  /** The named parts of the metrics' formulas, for `explain`. Their ids can change in any release. */
+  readonly steps: ReadonlyMap<string, Figure>;
   /** The maximum delay of each cause of duplicates, compared with the dedup window. */
   readonly horizons: readonly HorizonVerdict[];
   /** The causes whose maximum delay is unknown, so that no window is known to cover them. */

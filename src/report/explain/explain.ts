@@ -4,7 +4,7 @@ import { isHeadlineId, type Plan, readResults } from '../../model/index.ts';
 import { amountOf, type Cell, piecesOf, type TableColumn, type Text, withExactAmounts } from '../content.ts';
 import type { Step } from './calculation.ts';
 import { explainInput, listMetricsUsing } from './input.ts';
-import { collectDependencies, findConstant, findDeclaredFigure, type Dependencies } from './origins.ts';
+import { collectDependencies, findConstant, findComputed, findDeclaredFigure, type Dependencies } from './origins.ts';
 import { buildWhiteboard, mostSteps, type Whiteboard } from './whiteboard.ts';
 import { figureDocument, inputDocument } from '../plan/json.ts';
 import { renderBlocks } from '../text/blocks.ts';
@@ -37,8 +37,7 @@ export function renderExplanationText({ plan, id, full }: ExplainRequest, layout
 /** Lists every metric of a plan with its value, grouped by the first part of its id. Ends with a line break. */
 function renderFigureList(plan: Plan, layout: Layout): string {
   const sections = new Map<string, Cell[][]>();
-  for (const { id, label, isStep } of plan.figures.values()) {
-    if (isStep) continue;
+  for (const { id, label } of plan.figures.values()) {
     const section = id.split('.')[0] ?? id;
     const row: Cell[] = [{ code: id }, withExactAmounts(amountOf(plan, id) ?? ''), label];
     sections.set(section, [...(sections.get(section) ?? []), row]);
@@ -146,7 +145,14 @@ export const renderExplanationJson = ({ plan, id }: ExplainRequest, { version }:
 function explainDocument(plan: Plan, id: string | undefined, version: string): ExplainDocument {
   const head = { schema: 'dedup-planner/explanation/v1', version } as const;
   if (id === undefined)
-    return { ...head, ...documentDependencies(plan, { figures: [...plan.figures.keys()], inputs: [], constants: [] }) };
+    return {
+      ...head,
+      ...documentDependencies(plan, {
+        figures: [...plan.figures.keys(), ...plan.steps.keys()],
+        inputs: [],
+        constants: [],
+      }),
+    };
   const figure = findDeclaredFigure(plan, id);
   if (figure !== undefined)
     return { ...head, asked: id, meaning: figure.note, ...documentDependencies(plan, collectDependencies(plan, [id])) };
@@ -170,7 +176,7 @@ function documentDependencies(plan: Plan, { figures, inputs, constants }: Depend
   return {
     figures: Object.fromEntries(
       figures.flatMap((id) => {
-        const figure = plan.figures.get(id);
+        const figure = findComputed(plan, id);
         if (figure === undefined) return [];
         const { label, expression, reads, source, note } = figure;
         return [[id, { ...figureDocument(plan, figure), label, expression, reads, source, note }]];

@@ -3,6 +3,7 @@ import {
   derivedInputs,
   findCostFigure,
   inputNumber,
+  type Figure,
   type Plan,
   type SheetFigure,
   sheetFor,
@@ -13,19 +14,24 @@ import { inputUnit, listOf } from '../template.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 
+/** A metric or a step of one, if it has a value in this plan. */
+export const findComputed = (plan: Plan, id: string): Figure | undefined => plan.figures.get(id) ?? plan.steps.get(id);
+
 /**
  * Finds a metric in the plan, or else its declaration if the plan has no value for it. Returns undefined if `id` is not
  * a metric.
  */
 export function findDeclaredFigure(plan: Plan, id: string): SheetFigure | undefined {
   return (
-    plan.figures.get(id) ??
+    findComputed(plan, id) ??
     sheetFor(plan.profile).figures.find((figure) => figure.id === id) ??
     findCostFigure(plan.profile, id)
   );
 }
 
-const constantsByName: ReadonlyMap<string, Constant> = new Map(Object.entries(constants));
+const constantsByName: ReadonlyMap<string, Constant> = new Map(
+  Object.entries(constants).filter(([name]) => name !== 'absent'),
+);
 
 export const findConstant = (name: string): Constant | undefined => constantsByName.get(name);
 
@@ -34,7 +40,7 @@ export const findDerivedInput = (name: string): DerivedInput | undefined => deri
 
 /** The value of a metric, constant or input that an expression names; undefined if it has no value in this plan. */
 function findValue(plan: Plan, name: string): Amount | undefined {
-  const known = amountOf(plan, name) ?? findConstant(name);
+  const known = amountOf(plan, name) ?? plan.steps.get(name) ?? findConstant(name);
   if (known !== undefined) return { value: known.value, unit: known.unit };
   const value = inputNumber(plan.profile, name);
   return Number.isNaN(value) ? undefined : { value, unit: inputUnit(name) ?? findDerivedInput(name)?.unit ?? '1' };
@@ -82,7 +88,7 @@ export function collectDependencies(plan: Plan, names: readonly string[]): Depen
 
 /** Explains why a metric has no value: it is unbounded, or inputs are missing. Lists at most `maxInputs` inputs. */
 export function absenceBlocks(plan: Plan, figure: SheetFigure, maxInputs: number = Infinity): Block[] {
-  if (plan.figures.has(figure.id)) return [];
+  if (findComputed(plan, figure.id)) return [];
   if (isUnbounded(plan, figure.id)) {
     return [{ kind: 'paragraph', text: 'This metric is unbounded: its formula has no finite result.' }];
   }
@@ -110,7 +116,7 @@ function describeMissingInput(plan: Plan, path: string): ListItem {
  * assumed if none of its inputs is missing, or if it has its direct inputs and uses an unbounded metric.
  */
 function isUnbounded(plan: Plan, name: string): boolean {
-  const figure = plan.figures.has(name) ? undefined : findDeclaredFigure(plan, name);
+  const figure = findComputed(plan, name) ? undefined : findDeclaredFigure(plan, name);
   if (figure === undefined) return false;
   if (listMissingInputs(plan, figure.reads).length === 0) return true;
   const inputs = figure.reads.filter((read) => findDeclaredFigure(plan, read) === undefined);

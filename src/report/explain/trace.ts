@@ -15,7 +15,7 @@ import {
 import { listPlaceholders } from '../../model/inputs.ts';
 import type { Unit } from '../../units/index.ts';
 import { inputUnit } from '../template.ts';
-import { findConstant, findDerivedInput } from './origins.ts';
+import { findComputed, findConstant, findDerivedInput } from './origins.ts';
 
 /** Follows the numbers of a plan to where they are computed or stated. */
 export interface Trace {
@@ -51,7 +51,7 @@ export function tracePlan(plan: Plan, keepsSteps = false): Trace {
   const { positions } = sheetFor(plan.profile);
   const terms = new Map<string, Term | undefined>();
   const findFigure: Trace['findFigure'] = (name) =>
-    plan.figures.get(name) ?? figures[positions.get(name) ?? figures.length];
+    plan.figures.get(name) ?? figures[positions.get(name) ?? figures.length] ?? plan.steps.get(name);
 
   function simplifyFormula(name: string, inlines: boolean): Term | undefined {
     const syntax = readSyntax(findFigure(name)?.expression ?? '');
@@ -80,7 +80,7 @@ export function tracePlan(plan: Plan, keepsSteps = false): Trace {
 
   function resolve(name: string): Operand {
     const [constant, derived] = [findConstant(name), findDerivedInput(name)];
-    const value = (constant ?? plan.figures.get(name))?.value ?? read(name);
+    const value = (constant ?? findComputed(plan, name))?.value ?? read(name);
     const unit = (constant ?? derived ?? findFigure(name))?.unit ?? inputUnit(name) ?? '1';
     const isSame = (other: number, otherUnit: Unit | undefined): boolean =>
       other === value && otherUnit !== undefined && normalizeUnit(otherUnit) === normalizeUnit(unit);

@@ -16,7 +16,7 @@ import { amountText, plainText } from '../content.ts';
 import { fillRounded, omitUndefined } from '../template.ts';
 import { printOperand } from './arithmetic.ts';
 import { calculate, type Calculation, type Start } from './calculation.ts';
-import { absenceBlocks, findDeclaredFigure, valueText } from './origins.ts';
+import { absenceBlocks, findComputed, findDeclaredFigure, valueText } from './origins.ts';
 import { findDecision, type Trace, tracePlan } from './trace.ts';
 import { printHeadline } from '../headline.ts';
 
@@ -76,7 +76,7 @@ function explainSum(
 function explainMetric(plan: Plan, declared: SheetFigure): Whiteboard {
   const { id, note } = declared;
   const label = capitalize(declared.label);
-  const figure = plan.figures.get(id);
+  const figure = findComputed(plan, id);
   const unbuilt = findUnselectedTable(plan, id);
   const notes = omitUndefined([
     note,

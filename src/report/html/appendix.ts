@@ -17,7 +17,7 @@ function listMetrics(plan: Plan): Section {
   const isConstant = (id: string): boolean =>
     !plan.figures.has('overhead.transactionTime') && /^overhead\.|\.throughput(?:Low|High)$/.test(id);
   const rows = [...plan.figures.values()]
-    .filter(({ id, isStep }) => !isStep && !isConstant(id))
+    .filter(({ id }) => !isConstant(id))
     .map(({ id, label }) => [label, amountOf(plan, id) ?? '']);
   return { title: 'All metrics', blocks: [{ kind: 'table', columns: labelColumns, rows }] };
 }

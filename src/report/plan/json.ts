@@ -85,7 +85,7 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     },
     figures: Object.fromEntries(
       [...plan.figures].flatMap(([id, figure]) =>
-        Number.isFinite(figure.value) && !figure.isStep ? [[id, figureDocument(plan, figure)]] : [],
+        Number.isFinite(figure.value) ? [[id, figureDocument(plan, figure)]] : [],
       ),
     ),
   };

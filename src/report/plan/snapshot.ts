@@ -23,7 +23,7 @@ export function snapshotPlan(name: string, plan: Plan, protection = assessProtec
   return {
     name,
     profile,
-    figures: new Map([...figures].filter(([, { isStep }]) => !isStep)),
+    figures,
     recommendation,
     selected,
     headline: readHeadline(plan),

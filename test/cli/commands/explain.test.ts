@@ -94,7 +94,7 @@ test.each([`${kafka} --cost aws-rds`, '--source sqs --database dynamodb --throug
 test.each([
   [`size ${tooShort}`, /^Size: 375 MB .*\nWith the fix: 126 GB\.\n/],
   [`rows ${kafka}`, /= 2,000 msg\/s × 1 d\n\n.*--throughput\n.*resend-window +chosen by the planner\n\n/],
-  [`rows ${kafka} --full`, /rows: 172,800,000 rows = .*\n +narrowCheck\.rows = .*either\(/s],
+  [`rows ${kafka} --full`, /rows: 172,800,000 rows = .*\n +narrowCheck\.rows = .*narrowCheck\.meanWindow/s],
   [`disk ${kafka}`, /20% +provision\.headroom +default/],
   [`cost ${kafka}`, /Add --cost/],
   [`ram ${kafka}`, /no such figure/],

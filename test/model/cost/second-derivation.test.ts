@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { read } from '../absence.ts';
-import { listDifferences, sampleInputs } from '../random-inputs.ts';
+import { evaluatedBy, listDifferences, sampleInputs } from '../random-inputs.ts';
 import { deriveWith } from '../second-derivation.ts';
 import { findDerivation } from '../stores/derivations/index.ts';
 import { layoutValueOf } from '../stores/random-layouts.ts';
@@ -32,7 +32,12 @@ test.each(databases)('$name: a table on a machine has the load of that cache', (
     for (const { keys, onMachine } of loads.filter((load) => load.store === store)) {
       const table = keys.find((key) => key !== 'offsetsTable') ?? '';
       const cache = idIn(table, 'cacheBytes');
-      const known = { ...inputs, ...derived, 'provision.cacheBytes': read(inputs, cache) };
+      const known = {
+        ...evaluatedBy(sheet, inputs),
+        ...inputs,
+        ...derived,
+        'provision.cacheBytes': read(inputs, cache),
+      };
       const expected = Object.fromEntries(
         onMachine.figures.map(({ id }) => [id, read(derived, idIn(table, id.replace('provision.table.', '')))]),
       );

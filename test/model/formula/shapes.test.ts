@@ -6,7 +6,9 @@ const compile = (expression: string) =>
   compileSheet(new Map([['a.result', { label: '', unit: '1', expression, note: '', source: '' }]]), () => true);
 
 it('the shape of an expression replaces ids with numbered slots, and keeps constants, functions and numbers', () => {
-  expect(splitExpression('either(inbox.rows, 0.5) * secondsPerDay / (table.mysql.p99 + inbox.rows + 1.5e3)')).toEqual({
+  expect(
+    splitExpression('either(inbox.rows, 0.5) * secondsPerDay / (table.mysql.p99 + inbox.rows + 1.5e3)'),
+  ).toMatchObject({
     shape: 'either($0, 0.5) * secondsPerDay / ($1 + $0 + 1.5e3)',
     reads: ['inbox.rows', 'table.mysql.p99'],
   });

@@ -16,6 +16,7 @@ import {
 import { derive, deriveWith } from '../second-derivation.ts';
 import { findDerivation } from '../stores/derivations/index.ts';
 import { layoutValueOf } from '../stores/random-layouts.ts';
+import { withoutSteps } from '../without-steps.ts';
 import { commonEquivalences } from './common-equivalences.ts';
 import { testMutants } from './judge.ts';
 
@@ -139,10 +140,11 @@ const samples = [
 /** Only a stated row size is known without partitions, which the formulas of the dedup table guard against. */
 const basisOf = (key: string) => (key === 'shortTable' ? 'stated' : 'model');
 
-const modelled = sheetWith(({ key }) => [postgres, basisOf(key)]);
+const stated = withoutSteps(statedSheet);
+const modelled = withoutSteps(sheetWith(({ key }) => [postgres, basisOf(key)]));
 
 // Many designs share a formula. The first stands for all, and second-derivation.test.ts compares each of them.
-const listShared = ({ figures }: Sheet): readonly SheetFigure[] =>
+const listShared = ({ figures }: Pick<Sheet, 'figures'>): readonly SheetFigure[] =>
   figures
     .filter(({ id }) => id in commonFigures || id.startsWith('design.'))
     .filter((figure, _, all) => all.find(({ expression }) => expression === figure.expression) === figure);
@@ -157,8 +159,8 @@ testMutants(
   [
     {
       name: 'common',
-      sheet: statedSheet,
-      mutated: listShared(statedSheet).filter((figure) => !needsModel(figure)),
+      sheet: stated,
+      mutated: listShared(stated).filter((figure) => !needsModel(figure)),
       unitOfInput,
       samples,
       derive,

@@ -4,6 +4,7 @@ import { deriveDemand } from '../cost/demand-derivation.ts';
 import { deriveLoad } from '../cost/load-derivation.ts';
 import { bills, demands, loads, unitOfCostInput } from '../cost/worksheets.ts';
 import { demandSamples, loadSamples, usages } from '../cost/random-usage.ts';
+import { inlineSteps, withoutSteps } from '../without-steps.ts';
 import { costEquivalences } from './cost-equivalences.ts';
 import { firstOnly, type Subject, testMutants } from './judge.ts';
 
@@ -11,8 +12,8 @@ const isNew = firstOnly();
 
 const toSubject = (name: string, sheet: Sheet, samples: Subject['samples'], derive: Subject['derive']): Subject => ({
   name,
-  sheet,
-  mutated: sheet.figures.filter(isNew),
+  sheet: withoutSteps(sheet),
+  mutated: inlineSteps(sheet.figures).filter(isNew),
   unitOfInput: unitOfCostInput,
   samples,
   derive,

@@ -23,7 +23,7 @@ export interface Equivalence {
 /** Formulas, and the derivation that has to tell them from their mutants. */
 export interface Subject {
   readonly name: string;
-  readonly sheet: Sheet;
+  readonly sheet: Pick<Sheet, 'inputs' | 'figures'>;
   readonly mutated: readonly SheetFigure[];
   readonly unitOfInput: (name: string) => string;
   readonly samples: readonly Inputs[];

@@ -41,6 +41,8 @@ const otherFunctions: Readonly<Record<string, readonly string[]>> = {
   longest: ['shortest', 'total'],
   shortest: ['longest', 'either'],
   atMost: ['longest'],
+  when: ['unless'],
+  unless: ['when'],
   floor: ['ceil'],
   ceil: ['floor'],
 };

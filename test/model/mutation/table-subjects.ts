@@ -1,4 +1,4 @@
-import { compileSheet, type Sheet } from '../../../src/model/formula/compile.ts';
+import { compileSheet } from '../../../src/model/formula/compile.ts';
 import type { Store } from '../../../src/model/stores/store.ts';
 import { listTableFormulas, resolveName, type SizeBasis } from '../../../src/model/tables/scope.ts';
 import type { TableSpec } from '../../../src/model/tables/table.ts';
@@ -8,6 +8,7 @@ import { findDerivation } from '../stores/derivations/index.ts';
 import { layoutValueOf } from '../stores/random-layouts.ts';
 import { deriveTable } from '../tables/derivation.ts';
 import { scopes, sheets } from '../tables/scopes.ts';
+import { withoutSteps } from '../without-steps.ts';
 import { firstOnly, type Subject } from './judge.ts';
 
 const units = new Map(sheets.flatMap(({ sheet }) => sheet.figures).map(({ id, unit }) => [id, unit]));
@@ -16,11 +17,11 @@ const units = new Map(sheets.flatMap(({ sheet }) => sheet.figures).map(({ id, un
 const scope = (name: string): string => name.replaceAll(/\boutbox\./g, 'table.');
 
 /** Bound names stay free inputs, so a verdict holds for any table that shares the formula. */
-function compileTable(table: TableSpec, store: Store, basis: SizeBasis): Sheet {
+function compileTable(table: TableSpec, store: Store, basis: SizeBasis): Subject['sheet'] {
   const formulas = Object.entries(listTableFormulas(table, store, basis))
     .filter(([name]) => !(name.replace('table.', '') in table.bindings))
     .map(([name, formula]) => [name, { ...formula, scope }] as const);
-  const sheet = compileSheet(new Map(formulas), () => true);
+  const sheet = withoutSteps(compileSheet(new Map(formulas), () => true));
   // The page counts repeat the formula of the searched tree. Its name stands for it there, so that it is mutated once.
   const tree = sheet.figures.find(({ id }) => id === 'table.treeBytesPerRow');
   const figures = sheet.figures.map((figure) => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { loadProfile, plan } from '../../../src/index.ts';
-import { planCorrected } from '../../../src/model/index.ts';
+import { loadProfile } from '../../../src/index.ts';
+import { plan, planCorrected } from '../../../src/model/index.ts';
 import { watchInputs } from '../../../src/model/inputs/watched-inputs.ts';
 
 const priced = loadProfile({ preset: 'payments-ledger-queue', values: { cost: { service: 'aws' } } });

@@ -8,6 +8,7 @@ import {
   parse,
 } from 'mathjs/number';
 import { pathOf } from '../../../scripts/generate/translate.ts';
+import { conditions } from '../../../src/model/formula/vocabulary.ts';
 
 /** Powers of units, as in `B/row`; nothing for a plain number. A day is no 86,400 s here, so a forgotten factor shows. */
 type Dimension = ReadonlyMap<string, number>;
@@ -79,7 +80,11 @@ function read(node: MathNode, unitOf: (name: string) => Dimension): Dimension {
   if (isParenthesisNode(node)) return read(node.content, unitOf);
   if (isConditionalNode(node)) {
     read(node.condition, unitOf);
-    return alike([read(node.trueExpr, unitOf), read(node.falseExpr, unitOf)], node);
+    const branches = [node.trueExpr, node.falseExpr].filter((branch) => pathOf(branch) !== 'absent');
+    return alike(
+      branches.map((branch) => read(branch, unitOf)),
+      node,
+    );
   }
   if (isOperatorNode(node)) {
     const sides = node.args.map((side) => read(side, unitOf));
@@ -95,7 +100,8 @@ function read(node: MathNode, unitOf: (name: string) => Dimension): Dimension {
     const name = pathOf(node.fn) ?? '';
     if (['total', 'longest', 'shortest', 'atMost', 'either', 'positive', 'finite'].includes(name))
       return alike(found, node);
-    return name === 'given' ? plain : alike([plain, ...found], node);
+    if (name === 'when' || name === 'unless') alike([plain, ...found.slice(0, -1)], node);
+    return name in conditions ? (found.at(-1) ?? plain) : alike([plain, ...found], node);
   }
   throw new Error(`cannot read ${node.toString()}`);
 }

@@ -52,7 +52,7 @@ test.each(models)('$id keeps every metric, and replaces only those that depend o
   const isPeakSize = (id: string): boolean =>
     store.id === 'postgres' && /\.maxBytes$|^(?:in|out)box\.peakBytes$|^narrowCheck\.outageBytes$/.test(id);
   const changed = sheetWith(() => [unnamedStore, 'stated']).figures.filter(
-    ({ id, expression }) => expressions.get(id) !== expression,
+    ({ id, expression, isStep }) => !isStep && expressions.get(id) !== expression,
   );
   expect(changed.filter(({ id }) => !expressions.has(id) || !(ofEngine.test(id) || isPeakSize(id)))).toEqual([]);
 });
