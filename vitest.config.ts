@@ -3,7 +3,7 @@ import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { isExhaustive } from './test/effort.ts';
 import { recordFileTimes } from './test/file-times.ts';
-import { fullRunOnly, independent, installing, slow } from './test/tiers.ts';
+import { fullRunOnly, independent, installing, slow, slowest } from './test/tiers.ts';
 
 /** `.ci/run` collects JSON reports to count the tests of all tiers. */
 const report = process.env['TEST_REPORT'];
@@ -21,7 +21,7 @@ const withoutServers = {
   execArgv: ['--liftoff-only'],
 };
 
-const leftOut = isExhaustive ? [] : fullRunOnly;
+const leftOut = isExhaustive ? [] : [...slowest, ...fullRunOnly];
 
 const isLong = ({ moduleId }: TestSpecification): number =>
   Number(/\/test\/(?:model\/soundness|action|ddl\/health)\//.test(moduleId));
@@ -69,7 +69,13 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { ...withoutServers, name: 'slow', include: [...slow], globalSetup: [build, devPackages] },
+        test: {
+          ...withoutServers,
+          name: 'slow',
+          include: [...slow],
+          exclude: [...leftOut],
+          globalSetup: [build, devPackages],
+        },
       },
       {
         extends: true,

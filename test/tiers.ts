@@ -58,6 +58,15 @@ export const slow: readonly string[] = [
   'units/parse-any-text',
 ].map((name) => `test/${name}.test.ts`);
 
+/** Slow files that `.ci/run` leaves to `.ci/run --full`, because they cannot be sampled. Each has siblings that stay. */
+export const slowest: readonly string[] = [
+  'action/many-services.built',
+  'cli/commands/{check-configuration,check-modules,check-skipped}',
+  'model/soundness/second-half',
+  'tools/observe/{files,set-aside,stray-content}',
+  'tools/settings/hostile',
+].map((name) => `test/${name}.test.ts`);
+
 const toIntegration = (name: string): string => `test/${name}.integration.test.ts`;
 
 /**
@@ -87,13 +96,13 @@ export const installing: readonly string[] = [toIntegration('project/{action,ins
 export const fullRunOnly: readonly string[] = [
   'docs/{adoption/procedures,runbook}',
   'examples/{payments-ledger,spring-kafka}',
-  'project/release',
-  'page/{diagrams,replan}',
+  'project/{extending,release}',
+  'page/{decide,diagrams,first-click,keyboard,looks,permalink,print,replan,site}',
   'systems/{clickhouse,kafka-streams,kafkajs}',
-  'tools/connections/replication',
-  'tools/drill/{claims,clients,command,isolation,lease}',
+  'tools/connections/{replication,sql-connection}',
+  'tools/drill/{claims,clients,command,crash,isolation,lease}',
   'tools/drill/{deadlines,kafka}/*',
-  'tools/measure/{accuracy,chaos,interrupt,redis-servers}',
+  'tools/measure/{accuracy,chaos,interrupt,isolation,redis-servers}',
   'tools/observe/{clickhouse,recipes,spark,trino}',
   'tools/settings/real-programs/*',
 ].map(toIntegration);

@@ -12,6 +12,7 @@ import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { planWith, workloadFor } from '../model/agreement/combinations.ts';
 import { locateRelease } from '../released/releases.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const run = (line: string, cwd: string) => runInMemory(`ddl ${line}`.split(' '), { cwd });
 const readAll = (cwd: string) =>
@@ -126,7 +127,7 @@ test('a file that the new design lacks is named, and not deleted', async () => {
   expect(readAll(cwd)).toHaveLength(3);
 });
 
-test.each(globSync(['*/sql/*.*', '*/sql/*/consumer.schema.sql'], { cwd: locateRelease('.') }))(
+test.each(sampleCases(globSync(['*/sql/*.*', '*/sql/*/consumer.schema.sql'], { cwd: locateRelease('.') }), 3))(
   'the released %s has a design, and the window that its code uses',
   (file) => {
     const { state, body } = readSignature(readFileSync(locateRelease(file), 'utf8'));

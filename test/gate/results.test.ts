@@ -61,7 +61,7 @@ const services: { preset?: string; values?: ProfileValues }[] = [
   ].map((values) => ({ values })),
 ];
 
-test.each(services)('the summary, budgets and a sweep agree for %j', async (service) => {
+test.each(sampleCases(services, 2))('the summary, budgets and a sweep agree for %j', async (service) => {
   const profile = loadProfile({ ...service, values: { ...service.values, throughput: 700 } });
   const planned = plan(profile);
   const saved = renderJson(planned);

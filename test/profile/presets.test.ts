@@ -5,6 +5,7 @@ import { plan } from '../../src/model/plan/plan.ts';
 import type { Profile } from '../../src/model/inputs/profile.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 import { presets, presetSources } from './presets.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 const byName = presets.map(({ name, text }): [string, string] => [name, text]);
 const load = (preset: string): ReadonlyMap<string, unknown> => {
@@ -100,7 +101,7 @@ describe('presets', () => {
     expect(filled.map(({ path }) => path)).toEqual(name === 'kafka-to-kafka' ? ['consumer.commitInterval'] : []);
   });
 
-  it.each(byName)(
+  it.each(sampleCases(byName, 3))(
     '%s has no new findings when copied to a profile file, except for what a preset may assume',
     (name, text) => {
       // Only the inputs of a profile are examined for their use.

@@ -11,6 +11,7 @@ import { listProfileFiles } from '../../src/report/plan/profile-files.ts';
 import { parseEmbeddedData, replan } from '../../src/page/replan.ts';
 import { faultsOf } from './sources.ts';
 import { folderWith } from '../cli/folder.ts';
+import { sampleCases } from '../sample-cases.ts';
 
 test.each([
   ['source', 'sqs', 'source.system', 'sqs-standard'],
@@ -62,7 +63,7 @@ const inRoles = systemNames.flatMap((entry) =>
   (findSystem(entry.system ?? '')?.roles ?? []).map((role) => ({ ...entry, role, id: entry.words[0] })),
 );
 
-test.each(inRoles)('$id as the $role has the same metrics as $system', (entry) => {
+test.each(sampleCases(inRoles, 3))('$id as the $role has the same metrics as $system', (entry) => {
   const { id, role, words, name, system, sets, traits, requires = [], defaults = [] } = entry;
   const path = `${role}.system`;
   const cleanup = traits?.includes('expires-rows') && { 'inbox.retention.kind': 'ttl' };
@@ -107,9 +108,13 @@ test.each(systemNames.filter(({ keys }) => keys).flatMap(({ words }) => words))(
 );
 
 // A word that does not lead to a listed engine is planned like any other.
-test.each(systemNames.flatMap(({ keys, words: [id] }) => (keys || findEngine(id) ? [] : id)))(
-  'the store %s is planned like an unknown store',
-  (store) => expect(answer({ store })).toEqual(answer({ store: 'clay' })),
+test.each(
+  sampleCases(
+    systemNames.flatMap(({ keys, words: [id] }) => (keys || findEngine(id) ? [] : id)),
+    3,
+  ),
+)('the store %s is planned like an unknown store', (store) =>
+  expect(answer({ store })).toEqual(answer({ store: 'clay' })),
 );
 
 test('a product keeps its name and its meaning in a saved profile and on the page', () => {

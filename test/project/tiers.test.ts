@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { folderWith } from '../cli/folder.ts';
-import { fullRunOnly, independent, installing, slow } from '../tiers.ts';
+import { fullRunOnly, independent, installing, slow, slowest } from '../tiers.ts';
 
 const cwd = join(import.meta.dirname, '../..');
 
@@ -20,7 +20,7 @@ function expand(pattern: string): readonly string[] {
 }
 
 test('every pattern in the lists of test tiers matches a file', () => {
-  const patterns = [...slow, ...independent, ...installing, ...fullRunOnly].flatMap(expand);
+  const patterns = [...slow, ...slowest, ...independent, ...installing, ...fullRunOnly].flatMap(expand);
   expect(patterns.filter((pattern) => globSync(pattern, { cwd }).length === 0)).toEqual([]);
 });
 
@@ -34,7 +34,7 @@ test('npm test has a file in every area', () => {
 });
 
 test('every run of CI has all tests of the printed code, and no slow file needs a server', () => {
-  expect(globSync([...fullRunOnly], { cwd }).filter((file) => file.startsWith('test/ddl/'))).toEqual([]);
+  expect(globSync([...slowest, ...fullRunOnly], { cwd }).filter((file) => file.startsWith('test/ddl/'))).toEqual([]);
   expect(globSync([...slow], { cwd }).filter((file) => file.includes('.integration.'))).toEqual([]);
 });
 

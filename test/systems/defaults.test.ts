@@ -12,7 +12,7 @@ import { runInMemory } from '../cli/program.ts';
 import { isExhaustive } from '../effort.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
-import { rotateCases } from '../sample-cases.ts';
+import { rotateCases, sampleCases } from '../sample-cases.ts';
 
 const systems = listSystems();
 
@@ -112,51 +112,53 @@ const services = rotateCases(
   ({ system, role, variant }) => [`${system.id} ${role}`, `${role} ${variant}`],
 );
 
-describe.each(systems.flatMap((system) => system.roles.map((role) => ({ id: system.id, role, system }))))(
-  '$id as $role',
-  ({ id, role, system }) => {
-    it('reports no new risk when a default is stated explicitly', () => {
-      const own = services.filter((each) => each.system === system && each.role === role);
-      const found = own.flatMap(({ service }) => {
-        const base = planQuickly(service);
-        return [...listFilled(base, id), ...readSettings(system, role, service)].flatMap((values) =>
-          listNewRisks(base, service, values),
-        );
-      });
-      expect(own).not.toEqual([]);
-      expect(found.join('\n')).toBe('');
+describe.each(
+  sampleCases(
+    systems.flatMap((system) => system.roles.map((role) => ({ id: system.id, role, system }))),
+    4,
+  ),
+)('$id as $role', ({ id, role, system }) => {
+  it('reports no new risk when a default is stated explicitly', () => {
+    const own = services.filter((each) => each.system === system && each.role === role);
+    const found = own.flatMap(({ service }) => {
+      const base = planQuickly(service);
+      return [...listFilled(base, id), ...readSettings(system, role, service)].flatMap((values) =>
+        listNewRisks(base, service, values),
+      );
     });
+    expect(own).not.toEqual([]);
+    expect(found.join('\n')).toBe('');
+  });
 
-    it.each(role === 'source' ? strains : strains.slice(0, 1))(
-      'reports no new risk when its defaults are stated under the extreme inputs %j',
-      (strain) => {
-        const service = { ...listServices(system, role)[0], ...strain };
-        const base = planQuickly(service);
-        const typed = [...listFilled(base, id), ...readSettings(system, role, service)].filter((values) =>
-          Object.keys(values).every((path) => !(path in service) && !selectsFeature.test(`${id} ${path}`)),
-        );
-        // Without an exhaustive run, one plan has all of the defaults.
-        const trials = isExhaustive ? typed : [Object.fromEntries(typed.flatMap((each) => Object.entries(each)))];
-        expect(trials.flatMap((values) => listNewRisks(base, service, values))).toEqual([]);
-      },
-    );
+  it.each(role === 'source' ? strains : strains.slice(0, 1))(
+    'reports no new risk when its defaults are stated under the extreme inputs %j',
+    (strain) => {
+      const service = { ...listServices(system, role)[0], ...strain };
+      const base = planQuickly(service);
+      const typed = [...listFilled(base, id), ...readSettings(system, role, service)].filter((values) =>
+        Object.keys(values).every((path) => !(path in service) && !selectsFeature.test(`${id} ${path}`)),
+      );
+      // Without an exhaustive run, one plan has all of the defaults.
+      const trials = isExhaustive ? typed : [Object.fromEntries(typed.flatMap((each) => Object.entries(each)))];
+      expect(trials.flatMap((values) => listNewRisks(base, service, values))).toEqual([]);
+    },
+  );
 
-    it('plans with the defaults that its settings document', () => {
-      const [service = {}] = listServices(system, role);
-      const filled = [...planQuickly(service).profile.inputs.values()].filter(({ origin }) => origin.kind === 'system');
-      const differing = readSettings(system, role, service).flatMap((values) => {
-        const { inputs } = planQuickly({ ...service, ...values }).profile;
-        return filled
-          .filter(({ path, value }) => path in values && inputs.get(path)?.value !== value)
-          .map(({ path }) => path);
-      });
-      // Celery gets the warning for its default, and the figures for the fix.
-      expect(differing).toEqual(findFamily(id) === 'celery' ? ['practices.progress'] : []);
+  it('plans with the defaults that its settings document', () => {
+    const [service = {}] = listServices(system, role);
+    const filled = [...planQuickly(service).profile.inputs.values()].filter(({ origin }) => origin.kind === 'system');
+    const differing = readSettings(system, role, service).flatMap((values) => {
+      const { inputs } = planQuickly({ ...service, ...values }).profile;
+      return filled
+        .filter(({ path, value }) => path in values && inputs.get(path)?.value !== value)
+        .map(({ path }) => path);
     });
-  },
-);
+    // Celery gets the warning for its default, and the figures for the fix.
+    expect(differing).toEqual(findFamily(id) === 'celery' ? ['practices.progress'] : []);
+  });
+});
 
-it.each(libraries)('$id reports no new risk when a default is stated explicitly', ({ id }) => {
+it.each(sampleCases(libraries, 3))('$id reports no new risk when a default is stated explicitly', ({ id }) => {
   const service = { source: 'rabbitmq', throughput: '20/s', library: id };
   const base = planQuickly(service);
   expect(listFilled(base, id).flatMap((values) => listNewRisks(base, service, values))).toEqual([]);

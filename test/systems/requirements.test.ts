@@ -7,7 +7,7 @@ import { libraries } from '../../src/systems/libraries.ts';
 import { runInMemory } from '../cli/program.ts';
 import { listProblems, planQuickly } from '../model/soundness/matrix.ts';
 import { listServices, type Service } from './services.ts';
-import { combine, rotateCases } from '../sample-cases.ts';
+import { combine, rotateCases, sampleCases } from '../sample-cases.ts';
 import { designOf, once } from '../../src/model/index.ts';
 
 const systems = listSystems();
@@ -52,7 +52,7 @@ const triggers: Service = {
   'outbox.workerExactlyOnce': 'enabled',
 };
 
-describe.each(entries)('$id on $system.id', (entry) => {
+describe.each(sampleCases(entries, 3))('$id on $system.id', (entry) => {
   const { id, system, role, fact, setting, metBy, onlyWhen, ifStated = {}, isBuiltIn, aboveBatch } = entry;
   const [trigger = aboveBatch && 'inbox.messagesPerTransaction'] = entry.onlyWith ?? [onlyWhen?.path];
   const text = entry.text.replace('{inbox.messagesPerTransaction}', batch);
@@ -131,7 +131,7 @@ it('a requirement that quotes a default number has another wording for a stated 
   expect(fixed.filter(({ text }) => !fixedNumbers.some((words) => words.test(text))).map(({ id }) => id)).toEqual([]);
 });
 
-it.each(libraries)(
+it.each(sampleCases(libraries, 3))(
   '$id has one or two requirements in the summary, the checklist and the code',
   async ({ id, requires = [] }) => {
     expect([1, 2]).toContain(requires.length);
@@ -184,7 +184,7 @@ const routes = rotateCases(combine(inRole('effect'), inRole('source')), ([{ id }
   source,
 ]);
 
-it.each(inRole('effect'))('$id is recommended only designs that it can run', ({ id, designs }) => {
+it.each(sampleCases(inRole('effect'), 2))('$id is recommended only designs that it can run', ({ id, designs }) => {
   // Claims and reconciliation ask nothing of a system that a handler calls.
   const allowed = new Set([...designs, 'at-least-once', ...(id === 'druid' ? [] : ['claim'])]);
   const recommended = routes

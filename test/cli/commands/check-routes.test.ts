@@ -3,13 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { edit, type Files, review } from '../../gate/laws/pull-request.ts';
 import { formats, type Policy, type Topology } from '../../tools/settings/topologies.ts';
 import { runWith, writeResource } from '../../tools/settings/write-files.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const profile = 'services/billing.yaml';
 const service = 'database: postgres\ndesign: inbox-table\nthroughput: 50/s\nwindow: 15 d\nfrom: ../infra#billing\n';
 const add = (files: Files, name: string, text: string): Files => ({ ...files, [name]: (files[name] ?? '') + text });
 const day = 86_400_000;
 
-describe.each(formats)('RabbitMQ in %s', (_format, write) => {
+describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
   const quorum = { 'x-queue-type': 'quorum' };
   const limits = { 'delivery-limit': 3, 'dead-letter-strategy': 'at-least-once', overflow: 'reject-publish' };
   const house: Policy = {

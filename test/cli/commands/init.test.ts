@@ -241,7 +241,7 @@ const pipelines: readonly Readonly<Record<string, string>>[] = [
   ),
 ];
 
-test.each(pipelines)('%j has a size from the answers of init alone', (pipeline) => {
+test.each(sampleCases(pipelines, 2))('%j has a size from the answers of init alone', (pipeline) => {
   const { figures, selected } = planOf({ ...pipeline, 'workload.throughput': '800/s' });
   expect(figures.get('provision.dataBytes')?.value).toBeGreaterThanOrEqual(0);
   const open = [...figures.values()]

@@ -6,6 +6,7 @@ import { Dice, drawService } from '../../model/soundness/services.ts';
 import { folderWith } from '../folder.ts';
 import { splitAsShell } from '../paste.ts';
 import { runInMemory } from '../program.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 const files = {
   'my service.yaml': 'workload: {throughput: 20/s}\nsource: {system: sqs}\neffect: {system: mysql}\n',
@@ -79,15 +80,17 @@ const planOnly = [
 ];
 
 describe('every next step runs as printed', () => {
-  test.each(Array.from({ length: byEffort(10, 400) }, (_, index) => 7000 + index))(
-    'random service %i',
-    async (seed) => {
-      const flags = Object.entries(drawService(seed).given).map(([path, text]) => `--set ${path}=${text}`);
-      expect(await start(`${flags.join(' ')} ${new Dice(seed + 2 ** 40).pick(planOnly)}`)).not.toBe('');
-    },
-  );
+  test.each(Array.from({ length: byEffort(5, 400) }, (_, index) => 7000 + index))('random service %i', async (seed) => {
+    const flags = Object.entries(drawService(seed).given).map(([path, text]) => `--set ${path}=${text}`);
+    expect(await start(`${flags.join(' ')} ${new Dice(seed + 2 ** 40).pick(planOnly)}`)).not.toBe('');
+  });
 
-  test.each(readdirSync('presets').filter((name) => name.endsWith('.yaml')))('preset %s', async (name) => {
+  test.each(
+    sampleCases(
+      readdirSync('presets').filter((name) => name.endsWith('.yaml')),
+      4,
+    ),
+  )('preset %s', async (name) => {
     expect(await start(`--preset ${name.replace('.yaml', '')} --fail-on failure`)).not.toBe('');
   });
 

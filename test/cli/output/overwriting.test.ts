@@ -6,6 +6,7 @@ import { readSignature } from '../../../src/cli/output/signature.ts';
 import { locateRelease } from '../../released/releases.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
+import { sampleCases } from '../../sample-cases.ts';
 
 function open(files: Record<string, string> = {}) {
   const cwd = folderWith(files);
@@ -95,24 +96,27 @@ test('the overwrite tests cover every format', () => {
   expect(new Set(reports.map(({ format }) => format))).toEqual(new Set(Object.keys(formats)));
 });
 
-test.each(reports)('only $kind as $format replaces its report, until that is edited', async ({ format, line }) => {
-  const { run, read, write, list } = open(inputs);
-  expect([(await run(line)).code, (await run(line)).code]).toEqual([0, 0]);
-  expect(list().filter((name) => name.startsWith('report'))).toEqual(['report']);
-  const text = read('report');
-  const otherKind = reports.find((other) => other.format === format && other.line !== line)?.line;
-  const otherFormat = `plan ${preset} --output ${format === 'text' ? 'json' : 'text'}=report`;
-  const query = 'observe --sql trino --table events --key id --time at -o report';
-  for (const other of [otherKind ?? [], otherFormat, query].flat())
-    expect(await run(other)).toMatchObject({ code: 2, stderr: expect.stringContaining('another kind of report') });
-  expect(read('report')).toBe(text);
-  // CSV has no place for a checksum.
-  if (format === 'csv') return;
-  const middle = text.indexOf('\n', text.length / 3) + 1;
-  const edited = `${text.slice(0, middle)}Remark\n${text.slice(middle)}`;
-  write('report', edited);
-  expect([(await run(line)).code, read('report')]).toEqual([2, edited]);
-});
+test.each(sampleCases(reports, 3))(
+  'only $kind as $format replaces its report, until that is edited',
+  async ({ format, line }) => {
+    const { run, read, write, list } = open(inputs);
+    expect([(await run(line)).code, (await run(line)).code]).toEqual([0, 0]);
+    expect(list().filter((name) => name.startsWith('report'))).toEqual(['report']);
+    const text = read('report');
+    const otherKind = reports.find((other) => other.format === format && other.line !== line)?.line;
+    const otherFormat = `plan ${preset} --output ${format === 'text' ? 'json' : 'text'}=report`;
+    const query = 'observe --sql trino --table events --key id --time at -o report';
+    for (const other of [otherKind ?? [], otherFormat, query].flat())
+      expect(await run(other)).toMatchObject({ code: 2, stderr: expect.stringContaining('another kind of report') });
+    expect(read('report')).toBe(text);
+    // CSV has no place for a checksum.
+    if (format === 'csv') return;
+    const middle = text.indexOf('\n', text.length / 3) + 1;
+    const edited = `${text.slice(0, middle)}Remark\n${text.slice(middle)}`;
+    write('report', edited);
+    expect([(await run(line)).code, read('report')]).toEqual([2, edited]);
+  },
+);
 
 test('a saved plan gives way to a check only by force', async () => {
   const { run, read } = open();

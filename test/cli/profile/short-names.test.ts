@@ -105,7 +105,7 @@ function surround(path: string) {
   return Object.fromEntries(Object.entries(given).filter(([key]) => key !== path));
 }
 
-describe.each(cases)('$name as $path', ({ name, path, value }) => {
+describe.each(sampleCases(cases, 3))('$name as $path', ({ name, path, value }) => {
   const base = surround(path);
   const flags = toFlags(base);
 

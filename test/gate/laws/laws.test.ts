@@ -45,8 +45,8 @@ describe('an unrelated change keeps the exit code and produces no review comment
     expect(moved).toMatchObject({ code: same.code, comment: '', regressions: [] });
   };
 
-  test.each(sampleCases(repositories, 4))('$name', ({ files }) => expectQuiet(files));
-  test.each(some(20))('$name, with an unreadable value', (sample) => expectQuiet(writeUnknown(sample, 'first')));
+  test.each(sampleCases(repositories, 9))('$name', ({ files }) => expectQuiet(files));
+  test.each(some(61))('$name, with an unreadable value', (sample) => expectQuiet(writeUnknown(sample, 'first')));
 });
 
 /** The first fix of each finding, as flags. They change only the checked side. */
@@ -67,7 +67,7 @@ describe('following our advice is no regression', () => {
   const isWorse = ({ comment }: Review): boolean =>
     /messages expire if|falls (?:from|to) |cannot be checked/.test(comment);
 
-  test.each(some(5, (sample) => listOtherTexts(sample).length > 0))(
+  test.each(some(19, (sample) => listOtherTexts(sample).length > 0))(
     'an edit that only removes problems: $name',
     async (sample) => {
       for (const other of [sample.remove(), ...listOtherTexts(sample).map(sample.write)]) {
@@ -79,7 +79,7 @@ describe('following our advice is no regression', () => {
     },
   );
 
-  test.each(sampleCases(repositories, 3))('the fix of each finding: $name', async ({ files }) => {
+  test.each(sampleCases(repositories, 7))('the fix of each finding: $name', async ({ files }) => {
     const { json } = await review(files, files);
     const name = json.profiles[0]?.subject?.split('#')[1];
     const base = name === undefined ? files : edit(files, profile, '../config', `'../config#${name}'`);
@@ -103,7 +103,7 @@ async function findDefaultText(sample: Sample, deleted: Review): Promise<string 
   return undefined;
 }
 
-test.each(some(4, (sample) => !sample.isVariable))(
+test.each(some(17, (sample) => !sample.isVariable))(
   'a deleted setting is judged like its default: $name',
   async (sample) => {
     // A shorter window shows whether the deleted value still counts as a delay.
@@ -118,7 +118,7 @@ test.each(some(4, (sample) => !sample.isVariable))(
 /** A deployment usually supplies sizes and names. An unknown name of a dead-letter exchange still shows that there is one. */
 const sizes = /^source\.(?:partitions|replicas|deadLetters)$|^consumer\.concurrency$/;
 
-test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
+test.each(some(17, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
   'a setting that becomes unreadable is a regression, unless it is listed under accept: $name',
   async (sample) => {
     const head = writeUnknown(sample, 'first');
@@ -138,7 +138,7 @@ test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
 );
 
 describe('the review comment names the edited file', () => {
-  test.each(some(4, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
+  test.each(some(17, (sample) => isUsed(sample) && !sizes.test(sample.input)))(
     'for the unreadable setting $name',
     async (sample) => {
       const { comment } = await review(writeUnknown(sample, 'first'), writeUnknown(sample, 'second'));
@@ -147,7 +147,7 @@ describe('the review comment names the edited file', () => {
     },
   );
 
-  test.each(some(4, (sample) => isUsed(sample) && listOtherTexts(sample).length > 0))(
+  test.each(some(17, (sample) => isUsed(sample) && listOtherTexts(sample).length > 0))(
     'for the setting $name, which the profile overrides',
     async (sample) => {
       const { input, value } = sample;
@@ -159,7 +159,7 @@ describe('the review comment names the edited file', () => {
   );
 });
 
-test.each(some(3, (sample) => isUsed(sample)))(
+test.each(some(13, (sample) => isUsed(sample)))(
   'a fix names the edited file, and no internal input: $name',
   async (sample) => {
     for (const head of [sample.remove(), ...listOtherTexts(sample).map(sample.write)]) {

@@ -79,7 +79,7 @@ describe('on a log without idempotent producers', () => {
         const others = 20 * (100 - percent) * pad(retry);
         expect(value(planned, 'narrowCheck.rows') / (resendable + others)).toBeCloseTo(1, 9);
       }),
-      { numRuns: byEffort(10, 50) },
+      { numRuns: byEffort(4, 50) },
     );
   });
 

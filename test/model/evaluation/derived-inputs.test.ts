@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { derivedInputs } from '../../../src/model/evaluation/derived.ts';
 import { inputAt } from '../../../src/model/inputs/index.ts';
 import { type Profile, withValues } from '../../../src/model/inputs/profile.ts';
+import { isExhaustive } from '../../effort.ts';
 import { log, planOf, profileOf } from '../given.ts';
 
 type Options = Readonly<Record<string, readonly string[]>>;
@@ -83,18 +84,24 @@ function watch(profile: Profile) {
 
 const watched = profiles.map(watch);
 
+/** An ordinary run takes one profile in ten, and others for each input. */
+const selectProfiles = (turn: number) => watched.filter((_, index) => isExhaustive || (index + turn) % 10 === 0);
+
 // The presets in scenario.test.ts reach few of the branches for deadlines, retries and claims.
-test.each([...derivedInputs])('%s lists every quantity that changes it', (_, { from, value }) => {
-  const listed = new Set<string>(from);
-  const missing = watched.flatMap(({ profile, listReads }) =>
-    [...listReads(value)]
-      .filter((path) => !listed.has(path) && inputAt(path)?.kind === 'quantity')
-      .filter((path) =>
-        [0, 3, 1e4].some((other) => !Object.is(value(withValues(profile, { [path]: other })), value(profile))),
-      ),
-  );
-  expect([...new Set(missing)]).toEqual([]);
-});
+test.each([...derivedInputs].map(([id, input], turn) => [id, input, turn] as const))(
+  '%s lists every quantity that changes it',
+  (_, { from, value }, turn) => {
+    const listed = new Set<string>(from);
+    const missing = selectProfiles(turn).flatMap(({ profile, listReads }) =>
+      [...listReads(value)]
+        .filter((path) => !listed.has(path) && inputAt(path)?.kind === 'quantity')
+        .filter((path) =>
+          [0, 3, 1e4].some((other) => !Object.is(value(withValues(profile, { [path]: other })), value(profile))),
+        ),
+    );
+    expect([...new Set(missing)]).toEqual([]);
+  },
+);
 
 test.each([...derivedInputs].filter(([id]) => /^(?:(?:run|retry|error|claim|inbox\.claim)\.|lease\.held)/.test(id)))(
   '%s occurs in the random profiles and is never negative',

@@ -55,7 +55,7 @@ const spread = <Case extends readonly Given[]>(all: readonly Case[], step: numbe
     step,
   );
 
-const cases = spread(combine(services, loads), 8).map(([service, load]) => ({ ...service, ...load }));
+const cases = spread(combine(services, loads), 17).map(([service, load]) => ({ ...service, ...load }));
 
 /** The design with its windows, batch and interval. */
 function readDecision({ selected, decisions, profile }: Plan) {
@@ -161,13 +161,16 @@ describe('more load, larger rows or a smaller server', () => {
     { throughput: '5000/s', 'provision.existing.vcpus': '2', 'provision.existing.iops': '500', ...stable },
   ];
 
-  test.each(spread(combine(services, pressures), 3))('shorten no window: %j with %j', (service, pressure) => {
-    const [calm, pressed] = [planOf({ ...service, throughput: '5/s' }), planOf({ ...service, ...pressure })];
-    const read = ({ figures }: Plan, id: string) => figures.get(id)?.value ?? Infinity;
-    expect(read(pressed, 'window.requested')).toBeGreaterThanOrEqual(read(calm, 'window.requested'));
-    const resendWindow = hasDedupTable(designOf(pressed.selected)) ? read(pressed, 'narrowCheck.window') : Infinity;
-    expect(resendWindow).toBeGreaterThanOrEqual(day);
-  });
+  test.each(sampleCases(spread(combine(services, pressures), 3), 2))(
+    'shorten no window: %j with %j',
+    (service, pressure) => {
+      const [calm, pressed] = [planOf({ ...service, throughput: '5/s' }), planOf({ ...service, ...pressure })];
+      const read = ({ figures }: Plan, id: string) => figures.get(id)?.value ?? Infinity;
+      expect(read(pressed, 'window.requested')).toBeGreaterThanOrEqual(read(calm, 'window.requested'));
+      const resendWindow = hasDedupTable(designOf(pressed.selected)) ? read(pressed, 'narrowCheck.window') : Infinity;
+      expect(resendWindow).toBeGreaterThanOrEqual(day);
+    },
+  );
 
   const statements: readonly Given[] = [
     ...['inbox-table', 'keyed-inbox', 'time-partitioned-inbox', 'stored-offsets', 'claim'].map((design) => ({
@@ -177,7 +180,7 @@ describe('more load, larger rows or a smaller server', () => {
     { design: 'keyed-inbox', 'inbox.retention.kind': 'drop-partitions' },
   ];
 
-  test.each(spread(combine(services, pressures, statements), 4))(
+  test.each(sampleCases(spread(combine(services, pressures, statements), 4), 2))(
     'keep the tables of a stated design: %j with %j and %j',
     (service, pressure, statement) => {
       const [calm, pressed] = [{ throughput: '5/s' }, pressure].map((load) =>
@@ -187,25 +190,27 @@ describe('more load, larger rows or a smaller server', () => {
     },
   );
 
-  test.each(spread(combine(services, pressures), 3))('bring no partitions unasked: %j with %j', (service, load) => {
-    const { 'stable-event-time': _stable, ...pressure } = load;
-    const { selected, profile } = planOf({ ...service, ...pressure });
-    const isAllowed = profile.inputs.get('producer.stableEventTime')?.value === true;
-    expect(selected.parts.includes('drop-partitions') && !isAllowed).toBe(false);
-  });
+  test.each(sampleCases(spread(combine(services, pressures), 3), 2))(
+    'bring no partitions unasked: %j with %j',
+    (service, load) => {
+      const { 'stable-event-time': _stable, ...pressure } = load;
+      const { selected, profile } = planOf({ ...service, ...pressure });
+      const isAllowed = profile.inputs.get('producer.stableEventTime')?.value === true;
+      expect(selected.parts.includes('drop-partitions') && !isAllowed).toBe(false);
+    },
+  );
 });
 
 describe('--cost aws changes no decision', () => {
   const isPriced = ({ database = '', store = database }: Given) =>
     ['postgres', 'mysql', 'aurora-postgres', 'dynamodb', 'redis'].includes(store);
 
-  test.each(rotateCases(combine(services.filter(isPriced), [...loads, { throughput: '400000/s', ...stable }])))(
-    '%j with %j',
-    (service, load) => {
-      const values = { ...service, ...load };
-      expect(readDecision(planOf({ ...values, cost: 'aws' }))).toEqual(readDecision(planOf(values)));
-    },
-  );
+  test.each(
+    sampleCases(rotateCases(combine(services.filter(isPriced), [...loads, { throughput: '400000/s', ...stable }])), 2),
+  )('%j with %j', (service, load) => {
+    const values = { ...service, ...load };
+    expect(readDecision(planOf({ ...values, cost: 'aws' }))).toEqual(readDecision(planOf(values)));
+  });
 });
 
 describe('a saved recommendation has the same figures and SQL', () => {

@@ -7,7 +7,7 @@ import type { InputDeclaration } from '../../../src/model/inputs/input.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
 import { hasTrait } from '../../../src/model/inputs/system.ts';
 import { libraries } from '../../../src/systems/libraries.ts';
-import { combine, rotateCases } from '../../sample-cases.ts';
+import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
 import { healthy } from '../soundness/healthy.ts';
 import { listProblems, planQuickly } from '../soundness/matrix.ts';
@@ -201,8 +201,11 @@ test('every limit applies to at least one service', () => {
 const ofCapacity = /^store\.|^cleanup\.|^design\.table-exceeds/;
 
 test.each(
-  rotateCases(trials, ([service, { path }]) => [service, `${designOf(service.base.selected).id} ${path}`]).map(
-    ([{ values }, limit]) => [limit.path, values, limit] as const,
+  sampleCases(
+    rotateCases(trials, ([service, { path }]) => [service, `${designOf(service.base.selected).id} ${path}`]).map(
+      ([{ values }, limit]) => [limit.path, values, limit] as const,
+    ),
+    2,
   ),
 )('%s in %j', (path, values, { event, ifLarge }) => {
   const known = listProblems(planQuickly({ ...values, ...event })).map(({ message }) => message);
@@ -220,12 +223,15 @@ const unlimited = services.filter(
 );
 
 test.each(
-  rotateCases(
-    combine(
-      unlimited.map(({ values }) => values),
-      ['15min', '2h', '1d'],
-      ['5', '1000'],
+  sampleCases(
+    rotateCases(
+      combine(
+        unlimited.map(({ values }) => values),
+        ['15min', '2h', '1d'],
+        ['5', '1000'],
+      ),
     ),
+    2,
   ),
 )('%j with a window of %s is no less safe with a limit of %s deliveries', (values, window, limit) => {
   const list = (more: Given) =>

@@ -15,7 +15,7 @@ import { designNames, routes, summarizeVerdict } from './services.ts';
 
 const judge = (request: ProfileRequest) => summarizeVerdict(plan(loadProfile(request, noSources), unprinted));
 
-test.each(rotateCases(combine(routes, designNames)))(
+test.each(sampleCases(rotateCases(combine(routes, designNames)), 3))(
   '%j with %s has one verdict as flags, a file and values',
   (route, design) => {
     const values = { ...route, throughput: '50/s', design, window: '7d' };
@@ -32,7 +32,12 @@ const configured = consumers.flatMap((consumer) =>
 );
 const services = ['', 'consumer.errorRate=1%', ...designNames.map((name) => `design=${name}`)];
 
-test.each(rotateCases(combine(configured, services)).map(([consumer, service]) => ({ ...consumer, service })))(
+test.each(
+  sampleCases(
+    rotateCases(combine(configured, services)).map(([consumer, service]) => ({ ...consumer, service })),
+    3,
+  ),
+)(
   '$name with $setting and $service has one verdict with --from and with --set',
   async ({ declaration, flags, broker, prefix, setting, service }) => {
     const variant = selectVariant(await readProperties(`${declaration}\n${setting && prefix + setting}`));

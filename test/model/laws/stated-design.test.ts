@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadProfile } from '../../../src/index.ts';
 import { configure } from '../../../src/model/recommend/decision.ts';
-import { combine, rotateCases } from '../../sample-cases.ts';
+import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
 import { designNames, routes } from './services.ts';
 
@@ -29,7 +29,7 @@ const loads: readonly Given[] = [
   ...['call', 'insert', 'upsert', 'publish'].map((effect) => ({ throughput: '8000/s', effect })),
 ];
 
-test.each(rotateCases(combine(routes, loads)))('%j with %j', (route, load) => {
+test.each(sampleCases(rotateCases(combine(routes, loads)), 3))('%j with %j', (route, load) => {
   const open = recommend({ ...route, ...load });
   const changed = designNames.flatMap((name) => {
     const key = recommend({ ...route, ...load, design: name });

@@ -4,7 +4,7 @@ import { loadProfile } from '../../../src/index.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
 import { configure } from '../../../src/model/recommend/decision.ts';
 import { cleanupOf, placeTable } from '../../../src/model/tables/table.ts';
-import { combine, rotateCases } from '../../sample-cases.ts';
+import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
 import { healthy } from '../soundness/healthy.ts';
 import { allValues } from '../soundness/matrix.ts';
@@ -73,7 +73,7 @@ const services = [
   ...rotateCases(combine(routes, designs).filter((each) => canRun(toService(each)))).map(toService),
 ];
 
-test.each(services)('%j', (service) => {
+test.each(sampleCases(services, 3))('%j', (service) => {
   const [profile, stated] = [loadProfile({ values: service }), describeTables(service)];
   const changed = hazards
     .filter(

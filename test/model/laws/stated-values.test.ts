@@ -6,7 +6,7 @@ import { compareDesigns, designOf, nameChoice, planCorrected, readHeadline } fro
 import { labelRow } from '../../../src/report/answer/comparison.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
-import { combine, rotateCases, selectPairs } from '../../sample-cases.ts';
+import { combine, rotateCases, sampleCases, selectPairs } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
 import { listProblems } from '../soundness/matrix.ts';
 
@@ -36,36 +36,39 @@ const services = combine(
   window,
 }));
 
-describe.each(selectPairs(services))('%j', (service: Given & { window: string; throughput: string }) => {
-  const seconds = windows[service.window] ?? Number.NaN;
+describe.each(sampleCases(selectPairs(services), 3))(
+  '%j',
+  (service: Given & { window: string; throughput: string }) => {
+    const seconds = windows[service.window] ?? Number.NaN;
 
-  test('keeps its keys for the stated window', () => {
-    const { window, rows } = readHeadline(planOf(service));
-    expect(window?.value).toBe(seconds);
-    // Stored offsets add a row for each partition.
-    expect((rows?.value ?? 0) / (Number.parseInt(service.throughput, 10) * seconds)).toBeCloseTo(1, 3);
-  });
+    test('keeps its keys for the stated window', () => {
+      const { window, rows } = readHeadline(planOf(service));
+      expect(window?.value).toBe(seconds);
+      // Stored offsets add a row for each partition.
+      expect((rows?.value ?? 0) / (Number.parseInt(service.throughput, 10) * seconds)).toBeCloseTo(1, 3);
+    });
 
-  test('keeps the window when a fix moves them', async () => {
-    const planned = planOf(service);
-    const moves = planned.findings.flatMap(({ fix }) => fix?.options ?? []);
-    const move = moves.find((option) => option.some(({ input }) => input === 'inbox.store')) ?? [];
-    const values = Object.fromEntries(move.map(({ input, value }) => [input.replace('inbox.store', 'store'), value]));
-    const moved = planOf({ ...service, ...values });
-    // A unique key has no window.
-    expect(moved.selected.key === 'uniqueRow' ? seconds : readHeadline(moved).window?.value).toBe(seconds);
-    expect((await print(['plan', ...toFlags(service)])).text).not.toMatch(
-      /as stated: offsets|applies only to an inbox/,
-    );
-  });
+    test('keeps the window when a fix moves them', async () => {
+      const planned = planOf(service);
+      const moves = planned.findings.flatMap(({ fix }) => fix?.options ?? []);
+      const move = moves.find((option) => option.some(({ input }) => input === 'inbox.store')) ?? [];
+      const values = Object.fromEntries(move.map(({ input, value }) => [input.replace('inbox.store', 'store'), value]));
+      const moved = planOf({ ...service, ...values });
+      // A unique key has no window.
+      expect(moved.selected.key === 'uniqueRow' ? seconds : readHeadline(moved).window?.value).toBe(seconds);
+      expect((await print(['plan', ...toFlags(service)])).text).not.toMatch(
+        /as stated: offsets|applies only to an inbox/,
+      );
+    });
 
-  test('is never told both to shorten and to lengthen it', () => {
-    const planned = planOf(service);
-    const advice = [planned, planCorrected(planned) ?? planned].flatMap(listProblems).map((each) => each.advice);
-    const directions = [/shorten the window/i, /lengthen the window/i].filter((words) => words.test(advice.join()));
-    expect(directions.length).toBeLessThan(2);
-  });
-});
+    test('is never told both to shorten and to lengthen it', () => {
+      const planned = planOf(service);
+      const advice = [planned, planCorrected(planned) ?? planned].flatMap(listProblems).map((each) => each.advice);
+      const directions = [/shorten the window/i, /lengthen the window/i].filter((words) => words.test(advice.join()));
+      expect(directions.length).toBeLessThan(2);
+    });
+  },
+);
 
 describe('a window next to Redis on a log', () => {
   const service = { source: 'kafka', database: 'postgres', store: 'redis', throughput: '5000/s', window: '24h' };
@@ -152,7 +155,7 @@ const bases = [
   ),
 ];
 
-test.each(rotateCases(bases.map((base) => [base])))(
+test.each(sampleCases(rotateCases(bases.map((base) => [base])), 3))(
   'each of the six inputs changes %s, or is ignored',
   async (base) => {
     const hidden = [];
@@ -172,7 +175,7 @@ const compared = combine(
   [{ throughput: '20/s' }, { throughput: '3000/s', 'resend-delay': 'none', 'retry-rate': '0.1%' }],
 );
 
-test.each(selectPairs(compared))(
+test.each(sampleCases(selectPairs(compared), 2))(
   '--design takes the names of the rows of %s, %s, %j, %j',
   async (source, database, ...rest) => {
     const service = Object.assign({ source, database, window: '7d' }, ...rest);

@@ -6,7 +6,7 @@ import { configure } from '../../../src/model/recommend/decision.ts';
 import { decide } from '../../../src/model/recommend/ranking.ts';
 import { loadProfile } from '../../../src/profile/index.ts';
 import { loadExample, planOn } from '../cost/priced.ts';
-import { combine } from '../../sample-cases.ts';
+import { combine, sampleCases } from '../../sample-cases.ts';
 import type { Given } from '../given.ts';
 import { listRejections } from '../inspect.ts';
 
@@ -25,10 +25,13 @@ const loadPreset = (preset: string, service?: string): Profile =>
     profileSources('.'),
   );
 
-test.each(presetNames())('a design that %s has outgrown is not recommended again at a higher rate', (preset) => {
-  const stages = listStages(loadPreset(preset));
-  expect(stages).toEqual([...new Set(stages)]);
-});
+test.each(sampleCases(presetNames(), 3))(
+  'a design that %s has outgrown is not recommended again at a higher rate',
+  (preset) => {
+    const stages = listStages(loadPreset(preset));
+    expect(stages).toEqual([...new Set(stages)]);
+  },
+);
 
 const services = ['aws-rds', 'aws-rds-mysql', 'aws-aurora', 'aws-dynamodb', 'aws-elasticache', 'gcp-cloud-sql'];
 const settings: readonly Given[] = [
@@ -46,13 +49,15 @@ const settings: readonly Given[] = [
 // the saving falls below its threshold and passes it again.
 const isStepped = (service: string, given: Given) => service === 'gcp-cloud-sql' && 'producer.stableEventTime' in given;
 
-test.each(combine(services, settings).filter(([service, given]) => !isStepped(service, given)))(
-  'on %s with %j, an outgrown design is not recommended again at a higher rate',
-  (service, given) => {
-    const stages = listStages(loadExample({ 'cost.service': service, ...given }));
-    expect(stages).toEqual([...new Set(stages)]);
-  },
-);
+test.each(
+  sampleCases(
+    combine(services, settings).filter(([service, given]) => !isStepped(service, given)),
+    2,
+  ),
+)('on %s with %j, an outgrown design is not recommended again at a higher rate', (service, given) => {
+  const stages = listStages(loadExample({ 'cost.service': service, ...given }));
+  expect(stages).toEqual([...new Set(stages)]);
+});
 
 test('partitions replace an inbox table for a clear saving, but not for a few dollars', () => {
   const profile = loadPreset('payments-ledger-queue', 'aws-rds');

@@ -10,7 +10,7 @@ import { commandLines, makeExtreme, readOutput, writeProfiles } from './outputs.
 import { tryPlan } from './properties.ts';
 import { Dice, drawService } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
-import { combine, rotateCases } from '../../sample-cases.ts';
+import { combine, rotateCases, sampleCases } from '../../sample-cases.ts';
 
 test.each([
   '1–1 IOPS',
@@ -58,7 +58,7 @@ const services: readonly Given[] = [
   { 'source.system': 'sqs-standard', 'effect.system': 'dynamodb', 'outbox.relays': '2' },
 ];
 
-test.each(services)('no stated choice gives a finding with an absurd value for %j', (service) => {
+test.each(sampleCases(services, 3))('no stated choice gives a finding with an absurd value for %j', (service) => {
   const own = rotateCases(combine(statedChoices, services)).filter(([, each]) => each === service);
   const plans = own.flatMap(([stated]) => tryPlan({ ...service, ...stated }) ?? []);
   const texts = plans.flatMap((planned) =>
@@ -68,7 +68,7 @@ test.each(services)('no stated choice gives a finding with an absurd value for %
   expect(texts.flatMap((text) => findAbsurdValues(text))).toEqual([]);
 });
 
-test.each(Array.from({ length: byEffort(5, 300) }, (_, index) => firstSeed + index))(
+test.each(Array.from({ length: byEffort(3, 300) }, (_, index) => firstSeed + index))(
   'no output has an absurd value for the service of seed %i',
   async (seed) => {
     const dice = new Dice(seed + 2 ** 41);

@@ -38,7 +38,7 @@ function listFaults(given: Given): readonly string[] {
 }
 
 it('the note of any service derives its size and its disk, and repeats no sentence of its opening', () => {
-  const faults = Array.from({ length: byEffort(150, 1500) }, (_, seed) => {
+  const faults = Array.from({ length: byEffort(50, 1500) }, (_, seed) => {
     const { bare, given } = drawService(seed);
     const values = { ...new Dice(seed + 2 ** 40).pick(variants), ...(seed % 3 === 0 ? bare : given) };
     return listFaults(values).map((fault) => `${printFlags(values)}: ${fault}`);

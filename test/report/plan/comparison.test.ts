@@ -10,7 +10,7 @@ import { printEstimate } from '../../../src/units/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../../model/given.ts';
 import { countLines, summaryLines } from './length.ts';
-import { combine, rotateCases, selectPairs } from '../../sample-cases.ts';
+import { combine, rotateCases, sampleCases, selectPairs } from '../../sample-cases.ts';
 
 const systems = listSystems();
 
@@ -30,50 +30,53 @@ describe('the six basic inputs', () => {
   ] as const;
   const grid = selectPairs(combine(services, [1, 10, 200, 3000, 20_000, 100_000], windows));
 
-  it.each(grid)('show the inbox and the offsets with %j at %d msg/s and %j', (named, rate, [window, seconds]) => {
-    const planned = planWith({
-      ...named,
-      throughput: `${rate}/s`,
-      window,
-      partitions: '24',
-      'row-size': '150 B',
-      'commit-interval': '5 s',
-      'rebalance-rate': '4/day',
-      'retry-rate': '0.1%',
-    });
-    const rows = rate * seconds;
-    // A Kinesis shard takes 1,000 records/s, and the table shows the plan with enough of them.
-    const added = planned.corrected?.changes.find(({ input }) => input === 'source.partitions');
-    const shards = Object.values(named).includes('kinesis') && rate > 24_000 ? Number(added?.value) : 24;
-    const page = renderCard(planned, answerOf(planned))
-      .text.replaceAll(/<\/t[dh]>/g, ' ')
-      .replaceAll(/<[^>]+>/g, '');
-    // A summary can lack the room for 259,200,000,000 rows.
-    const [summary, note] = [renderText(planned), renderMarkdown(planned).replaceAll('|', '')];
-    const isWide = rows > 2e11 && !/^Design.* rows /m.test(summary);
-    const renderFull = (): string => renderText(planned, { full: true, width: 100 });
-    const texts = isWide ? [renderFull(), note] : [summary, note, page];
-    for (const text of texts.map(unwrap)) {
-      expect(text).toMatch(
-        new RegExp(
-          `inbox table(?:, your ${window})? ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} \\S+ ${window} ${window}`,
-        ),
+  it.each(sampleCases(grid, 3))(
+    'show the inbox and the offsets with %j at %d msg/s and %j',
+    (named, rate, [window, seconds]) => {
+      const planned = planWith({
+        ...named,
+        throughput: `${rate}/s`,
+        window,
+        partitions: '24',
+        'row-size': '150 B',
+        'commit-interval': '5 s',
+        'rebalance-rate': '4/day',
+        'retry-rate': '0.1%',
+      });
+      const rows = rate * seconds;
+      // A Kinesis shard takes 1,000 records/s, and the table shows the plan with enough of them.
+      const added = planned.corrected?.changes.find(({ input }) => input === 'source.partitions');
+      const shards = Object.values(named).includes('kinesis') && rate > 24_000 ? Number(added?.value) : 24;
+      const page = renderCard(planned, answerOf(planned))
+        .text.replaceAll(/<\/t[dh]>/g, ' ')
+        .replaceAll(/<[^>]+>/g, '');
+      // A summary can lack the room for 259,200,000,000 rows.
+      const [summary, note] = [renderText(planned), renderMarkdown(planned).replaceAll('|', '')];
+      const isWide = rows > 2e11 && !/^Design.* rows /m.test(summary);
+      const renderFull = (): string => renderText(planned, { full: true, width: 100 });
+      const texts = isWide ? [renderFull(), note] : [summary, note, page];
+      for (const text of texts.map(unwrap)) {
+        expect(text).toMatch(
+          new RegExp(
+            `inbox table(?:, your ${window})? ${rows.toLocaleString('en')} ${printEstimate(150 * rows, 'B')} \\S+ ${window} ${window}`,
+          ),
+        );
+      }
+      // "Decide first" can take the room of this row.
+      const isShortened = summary.includes('Decide first') && !summary.includes('stored offsets alone');
+      for (const text of (isShortened ? [renderFull(), note] : texts).map(unwrap))
+        expect(text).toMatch(
+          new RegExp(`stored offsets alone ${shards} ${printEstimate(150 * shards, 'B')} \\S+ all none`),
+        );
+      expect(JSON.parse(renderJson(planned))).toHaveProperty(
+        'summary.comparison',
+        expect.arrayContaining([
+          expect.objectContaining({ name: 'inbox table', window: seconds, rows, size: 150 * rows }),
+          expect.objectContaining({ name: 'stored offsets alone', rows: shards, size: 150 * shards }),
+        ]),
       );
-    }
-    // "Decide first" can take the room of this row.
-    const isShortened = summary.includes('Decide first') && !summary.includes('stored offsets alone');
-    for (const text of (isShortened ? [renderFull(), note] : texts).map(unwrap))
-      expect(text).toMatch(
-        new RegExp(`stored offsets alone ${shards} ${printEstimate(150 * shards, 'B')} \\S+ all none`),
-      );
-    expect(JSON.parse(renderJson(planned))).toHaveProperty(
-      'summary.comparison',
-      expect.arrayContaining([
-        expect.objectContaining({ name: 'inbox table', window: seconds, rows, size: 150 * rows }),
-        expect.objectContaining({ name: 'stored offsets alone', rows: shards, size: 150 * shards }),
-      ]),
-    );
-  });
+    },
+  );
 });
 
 const ordinary = systems.flatMap(({ id, roles }) => [
@@ -84,29 +87,32 @@ const ordinary = systems.flatMap(({ id, roles }) => [
 describe('the summary', () => {
   const services = rotateCases(combine(ordinary, ['20/s', '3000/s']));
 
-  it.each(services)('of %j at %s names its design first, gives reasons and has no boilerplate', (named, throughput) => {
-    const planned = planWith({ ...named, throughput });
-    // A problem names the input that solves it, whether or not that has a flag.
-    const text = renderText(planned)
-      .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
-      .replace(/^Next: apply.*/ms, '');
-    const [, first = '', second] = text.split('\n\n');
-    expect(first.startsWith('Decide first') ? second : first).toMatch(
-      /^[✓→] (?:Recommended:|Otherwise recommended:|Built into|(?:With the fix, y|Y)our design)/,
-    );
-    expect(countLines(renderText(planned))).toBeLessThanOrEqual(summaryLines.most);
-    // An argument of --set can be pasted, so it may have a path.
-    expect(
-      text
-        .replaceAll(/--set \S+/g, '')
-        .match(/[a-z]+(?:\.[a-zA-Z]+)+/g)
-        ?.filter((name) => inputAt(name)) ?? [],
-    ).toEqual([]);
-    expect(unwrap(text)).not.toMatch(/Watch|Keys are 30 B|more condition|per worker/);
-    const note = renderMarkdown(planned).replace(/```mermaid.*```/s, '');
-    expect(note).not.toContain('<br>');
-    expect(note.includes('**Safe if:**')).toBe(text.includes('Safe if'));
-  });
+  it.each(sampleCases(services, 3))(
+    'of %j at %s names its design first, gives reasons and has no boilerplate',
+    (named, throughput) => {
+      const planned = planWith({ ...named, throughput });
+      // A problem names the input that solves it, whether or not that has a flag.
+      const text = renderText(planned)
+        .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
+        .replace(/^Next: apply.*/ms, '');
+      const [, first = '', second] = text.split('\n\n');
+      expect(first.startsWith('Decide first') ? second : first).toMatch(
+        /^[✓→] (?:Recommended:|Otherwise recommended:|Built into|(?:With the fix, y|Y)our design)/,
+      );
+      expect(countLines(renderText(planned))).toBeLessThanOrEqual(summaryLines.most);
+      // An argument of --set can be pasted, so it may have a path.
+      expect(
+        text
+          .replaceAll(/--set \S+/g, '')
+          .match(/[a-z]+(?:\.[a-zA-Z]+)+/g)
+          ?.filter((name) => inputAt(name)) ?? [],
+      ).toEqual([]);
+      expect(unwrap(text)).not.toMatch(/Watch|Keys are 30 B|more condition|per worker/);
+      const note = renderMarkdown(planned).replace(/```mermaid.*```/s, '');
+      expect(note).not.toContain('<br>');
+      expect(note.includes('**Safe if:**')).toBe(text.includes('Safe if'));
+    },
+  );
 
   it.each(ordinary)('of %j sizes a stated window, however short', (named) => {
     const rows = summarize(planWith({ ...named, throughput: '20/s', window: '1 min' })).comparison;
@@ -124,22 +130,25 @@ describe('a design in the comparison has the same size as when it is the stated 
     { source: 'rabbitmq', effect: 'external-call', store: 'redis' },
   ];
 
-  it.each(rotateCases(combine(services, inputs.design.choices)))('for %j next to %s', (named, design) => {
-    const pairs = compareDesigns(planWith({ throughput: '80/s', ...named, design })).rows.flatMap((row) => {
-      // A stated design keeps daily partitions, so the interval is one of the flags of a row.
-      const values = { design: nameChoice(row.design), ...(row.interval && { [intervalInput]: row.interval }) };
-      const stated = plan(withValues(row.plan.profile, values), {
-        comparison: false,
-        unused: false,
+  it.each(sampleCases(rotateCases(combine(services, inputs.design.choices)), 2))(
+    'for %j next to %s',
+    (named, design) => {
+      const pairs = compareDesigns(planWith({ throughput: '80/s', ...named, design })).rows.flatMap((row) => {
+        // A stated design keeps daily partitions, so the interval is one of the flags of a row.
+        const values = { design: nameChoice(row.design), ...(row.interval && { [intervalInput]: row.interval }) };
+        const stated = plan(withValues(row.plan.profile, values), {
+          comparison: false,
+          unused: false,
+        });
+        // A name can stand for several designs.
+        return stated.selected.key === row.design.key
+          ? [[row.figures.size?.value, readHeadline(stated).size?.value]]
+          : [];
       });
-      // A name can stand for several designs.
-      return stated.selected.key === row.design.key
-        ? [[row.figures.size?.value, readHeadline(stated).size?.value]]
-        : [];
-    });
-    expect(pairs).not.toEqual([]);
-    expect(pairs.filter(([compared, stated]) => compared !== stated)).toEqual([]);
-  });
+      expect(pairs).not.toEqual([]);
+      expect(pairs.filter(([compared, stated]) => compared !== stated)).toEqual([]);
+    },
+  );
 });
 
 it.each<[Given, string, string[]]>([

@@ -3,7 +3,7 @@ import type { PlanDocument } from '../../../src/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';
 import { drawService } from '../../model/soundness/services.ts';
-import { combine, selectPairs } from '../../sample-cases.ts';
+import { combine, sampleCases, selectPairs } from '../../sample-cases.ts';
 import { readHeadline, readPart, readSummary } from './summary-parts.ts';
 
 const run = async (words: readonly string[]): Promise<string> => (await runInMemory(['plan', ...words])).stdout;
@@ -88,7 +88,7 @@ const grid = selectPairs(combine(['kafka', 'kinesis', 'sqs', 'rabbitmq'], stores
   ([source, store, rate, extra]) => `--source ${source} --database ${store} --throughput ${rate}/s ${extra}`.trim(),
 );
 
-it.each(grid)(
+it.each(sampleCases(grid, 3))(
   'each answer gives the result that its question promised, and the questions do not loop: %s',
   async (line) => {
     expect((await followQuestions(line.split(' '))).faults).toEqual([]);

@@ -109,7 +109,7 @@ function listFaults(given: Given): readonly string[] {
   ].flatMap((fault) => (fault === false ? [] : `${fault}: ${printFlags(given)}`));
 }
 
-it.each(Array.from({ length: byEffort(3, 30) }, (_, group) => 50 * group))(
+it.each(Array.from({ length: byEffort(1, 30) }, (_, group) => 50 * group))(
   'the summaries of 50 random services from seed %i follow the layout rules and list every condition',
   (first) => {
     expect(Array.from({ length: 50 }, (_, at) => listFaults(drawVariant(first + at))).flat()).toEqual([]);

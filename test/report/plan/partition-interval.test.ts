@@ -9,7 +9,7 @@ import { renderSizeChart } from '../../../src/report/html/size-chart.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../../model/given.ts';
-import { combine, selectPairs } from '../../sample-cases.ts';
+import { combine, sampleCases, selectPairs } from '../../sample-cases.ts';
 
 const [hour, day] = [3600, 86_400];
 
@@ -90,7 +90,7 @@ test('the test cases include services with and without a large saving from hourl
   expect([count > 10, grid.length - count > 10]).toEqual([true, true]);
 });
 
-test.each(grid)('hourly partitions are recommended exactly where they save enough: %j', (values) => {
+test.each(sampleCases(grid, 3))('hourly partitions are recommended exactly where they save enough: %j', (values) => {
   const choices = readChoices(values);
   // The partitions of a window below 3 d are shorter than a day for another reason.
   const usual = choices.design === 'time-partitioned-inbox' ? readStatedInterval({ ...values, ...choices }) : null;
@@ -218,7 +218,7 @@ describe('next to stored offsets', () => {
   const log = { source: 'kafka', database: 'postgres', partitions: '12', 'row-size': '150B' };
   const cases = selectPairs(combine(['postgres', 'mysql'], [1200, 2000, 10_000], ['1d', '3d', '7d']));
 
-  test.each(cases)(
+  test.each(sampleCases(cases, 2))(
     '%s at %i msg/s and %s lists a safe inbox, with the same metrics as when it is stated',
     (database, rate, window) => {
       const values = { ...log, database, throughput: `${rate}/s`, window };

@@ -16,7 +16,7 @@ test('every library has a test case', () => {
   expect(Object.keys(cases)).toEqual(libraries.map(({ id }) => id));
 });
 
-describe.each(all)('$name', ({ id, name, version, section, table, expected }) => {
+describe.each(sampleCases(all, 3))('$name', ({ id, name, version, section, table, expected }) => {
   const flags = `${sqs} --library ${id}`;
 
   test('has the expected rows, writes and findings with its defaults', async () => {
@@ -63,7 +63,12 @@ test.each(all.filter(({ table }) => table?.body))(
   },
 );
 
-test.each(all.filter(({ table }) => table))('--from recognizes the table of $name', async ({ id, expected }) => {
+test.each(
+  sampleCases(
+    all.filter(({ table }) => table),
+    3,
+  ),
+)('--from recognizes the table of $name', async ({ id, expected }) => {
   const flags = `${sqs} --from ${locateTable(id)}`;
   const text = await say(`plan ${flags}`);
   expect(text).toContain(`plan again with --library ${id}.`);

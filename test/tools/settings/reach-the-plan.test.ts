@@ -183,7 +183,7 @@ const filling = settingsKinds.flatMap((kind) =>
 );
 
 describe('each setting in a file sets its profile input', () => {
-  test.each(filling)('%s gives %s', async (_name, input, kind, setting) => {
+  test.each(sampleCases(filling, 4))('%s gives %s', async (_name, input, kind, setting) => {
     expect(await isFilled(kind, setting, input)).toBe(true);
   });
 });
