@@ -100,7 +100,7 @@ export const fullRunOnly: readonly string[] = [
   'page/{decide,diagrams,first-click,keyboard,looks,permalink,print,replan,site}',
   'systems/{clickhouse,kafka-streams,kafkajs}',
   'tools/connections/{replication,sql-connection}',
-  'tools/drill/{claims,clients,command,crash,isolation,lease}',
+  'tools/drill/{claims,clients,command,isolation,lease}',
   'tools/drill/{deadlines,kafka}/*',
   'tools/measure/{accuracy,chaos,interrupt,isolation,redis-servers}',
   'tools/observe/{clickhouse,recipes,spark,trino}',

@@ -129,7 +129,7 @@ export function withUnits(expression: string, unit: Unit): (scope: Scope) => num
   return (scope) => {
     const result: unknown = code.evaluate(scope);
     if (isAmount(result) && !isPlain(unit)) return result.toNumber(written(unit));
-    if (typeof result === 'number' && isPlain(unit)) return result;
+    if ((typeof result === 'number' || typeof result === 'boolean') && isPlain(unit)) return Number(result);
     throw new TypeError(`${expression} is ${String(result)}, not an amount in ${unit}`);
   };
 }

@@ -70,6 +70,8 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['lease.beginsAtHandler', [0, 1]],
   ['lease.withoutLimit', [1]],
   ['redelivery.follows', [1]],
+  ['warehouse.storesKeys', [1]],
+  ['warehouse.merges', [1]],
   ['lease.hasOnlyTimeouts', [1]],
   ['claim.applies', [1]],
   ['sender.drops', [1]],
@@ -352,7 +354,7 @@ export const withOverrides = (): fc.Arbitrary<Inputs> =>
     )
     .map(([inputs, names]) => ({ ...inputs, ...Object.fromEntries(names.map((name) => [name, 1])) }));
 
-/** Every figure of the sheet at these inputs. */
+/** Every metric and step of the sheet at these inputs. */
 export const evaluated = (inputs: Inputs): Inputs => evaluatedBy(statedSheet, inputs);
 
 export function evaluatedBy({ inputs: names, figures, evaluate }: Sheet, inputs: Inputs): Inputs {

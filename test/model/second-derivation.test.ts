@@ -71,7 +71,7 @@ describe('the formulas and their independent second derivation', () => {
       ...others
     } = evaluated({});
     expect([usual, configured, requested]).toEqual([604_800, 604_800, 604_800]);
-    const present = Object.entries(others).filter(([, value]) => !Number.isNaN(value));
+    const present = Object.entries(others).filter(([id, value]) => ids.includes(id) && !Number.isNaN(value));
     const measured = /^(?:(?:design\.\w+|inbox|\w+Table)\.throughput|overhead\.\w+)(?:Low|High)$|^load\.flushTime$/;
     expect(present.filter(([id, value]) => !measured.test(id) && (value !== 0 || !id.startsWith('design.')))).toEqual(
       [],

@@ -70,7 +70,7 @@ export const rebalances = cite(sections.rebalances, {
   'commit.isBehind': step(
     'the consumers cannot keep up',
     '1',
-    'ifGiven(commit.ofKnownFetch, floor(capped(consumer.utilisation)))',
+    'ifGiven(commit.ofKnownFetch, floor(consumer.utilisation) > 0)',
   ),
   'commit.ofFetch': {
     label: 'uncommitted messages per instance',

@@ -63,6 +63,7 @@ export const uniqueKeyFigures = cite(sections.uniqueKey, {
     note: 'The size for the stated row retention, or else the growth in 30 days.',
     isIntermediate: true,
   },
+  'uniqueKey.isOnLog': step('the source has partitions', '1', 'either(ifGiven(source.partitions, 1), 0)'),
   'uniqueKey.smallBytes': step('size of a small unique key', 'B', 'shortest(inbox.small.bytes, smallUniqueKey)'),
   'uniqueKey.slowBytes': step(
     'size after 30 days of slow inserts',
@@ -73,7 +74,7 @@ export const uniqueKeyFigures = cite(sections.uniqueKey, {
   'uniqueKey.inboxBytes': step(
     'size of the inbox that it replaces',
     'B',
-    'unless(source.partitions >= 0, shortest(inbox.coveringBytes, inbox.plainBytes * usualWindow / window.requested))',
+    'unless(uniqueKey.isOnLog, shortest(inbox.coveringBytes, inbox.plainBytes * usualWindow / window.requested))',
   ),
   'uniqueKey.limit': {
     label: 'unique key: largest size that is preferred to a dedup table',

@@ -11,9 +11,9 @@ export const conditions = {
   /** The last argument, provided that the others are present. */
   ifGiven: (needed: number, value: number): number => (needed !== needed ? needed : value),
   /** `value` if the flag is 1, and zero if it is 0. */
-  when: (flag: number, value: number): number => (flag ? value : flag * value),
+  when: (flag: number, value: number): number => flag * value,
   /** `value` if the flag is 0, and zero if it is 1. */
-  unless: (flag: number, value: number): number => (flag === 0 ? value : 0 * flag * value),
+  unless: (flag: number, value: number): number => (1 - flag) * value,
 } as const;
 
 /**

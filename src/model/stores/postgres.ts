@@ -86,8 +86,7 @@ const expressHeapBytes = (tuple: string): string =>
   `${tuple} > toastThreshold ? ${tuple} * toastOverhead : heapPageBytes / (floor(heapPageUsable / ${tuple} / rowPerPage) * rowPerPage)`;
 
 /** The entries in an inner page of a B-tree, which has one such page for that many leaves. */
-const countFanOut = (tuple: string): string =>
-  `longest(1, floor(innerFill * indexPageUsable / ${tuple} / rowPerPage))`;
+const countFanOut = (tuple: string): string => `longest(1, floor(innerFill * indexPageUsable / ${tuple} / rowPerPage))`;
 
 /** The formulas for dead rows, which remain until a vacuum runs and every transaction that could see them has ended. */
 const deadRowFormulas = cite(sections.postgres, {
@@ -215,18 +214,23 @@ const sizeFormulas = cite(sections.postgres, {
   'table.postgres.sameTime': step(
     'rows that share a timestamp and its index entry',
     '1',
-    'table.ownCommits > 0 ? 1 : atMost(table.messagesPerTransaction, 200)',
+    'shortest(table.messagesPerTransaction, 200)',
   ),
   'table.postgres.postingList': step(
     'index entry of those rows',
     'B/row',
     'align8((indexTupleHeaderBytes + timeBytes + table.postgres.sameTime * tupleIdBytes) / oneByte) * oneByte + linePointerBytes',
   ),
+  'table.postgres.sharesTime': step(
+    'rows of a batch share a timestamp',
+    '1',
+    '(table.ownCommits > 0 ? 1 : table.messagesPerTransaction) > 1',
+  ),
   'table.postgres.timestampTuple': {
     label: 'timestamp index tuple',
     unit: 'B/row',
     expression:
-      'table.postgres.sameTime > 1 ? table.postgres.postingList / table.postgres.sameTime : indexTupleHeaderBytes + timeBytes + linePointerBytes',
+      'table.postgres.sharesTime ? table.postgres.postingList / table.postgres.sameTime : indexTupleHeaderBytes + timeBytes + linePointerBytes',
     note: 'Up to about 200 rows of one transaction share an entry, because their received_at is equal. Rows that commit on their own do not.',
   },
   'table.postgres.timeFanOut': step(
@@ -271,8 +275,7 @@ const sizeFormulas = cite(sections.postgres, {
   'table.heapBytesPerRow': {
     label: 'heap bytes per row',
     unit: 'B/row',
-    expression:
-      'table.freshHeapBytesPerRow * (table.deletesRows ? 1 + table.dueShare + table.postgres.deadShare : 1)',
+    expression: 'table.freshHeapBytesPerRow * (table.deletesRows ? 1 + table.dueShare + table.postgres.deadShare : 1)',
     note: 'Includes expired rows and dead rows that have not been vacuumed.',
   },
   'table.postgres.keyBloat': step(

@@ -86,11 +86,6 @@ export const inboxFigures = cite(sections.inbox, {
     note: 'The row size in the running store, including indexes and bloat.',
     source: sections.rowSize,
   },
-  'measured.rowSize': step(
-    'measured row with the added columns',
-    'B/row',
-    'measured.bytesPerRow + measured.addedBytesPerRow',
-  ),
   'measured.indexBytesPerRow': {
     label: 'measured index bytes per row',
     unit: 'B/row',

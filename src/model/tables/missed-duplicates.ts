@@ -24,7 +24,7 @@ const declareMissed = (duplicates: string, lateShare: string, words: string): Fi
 /** Metrics for the duplicates that arrive after the inbox's dedup window, and are applied twice or rejected. */
 const escapes = cite(sections.missed, {
   // An inbox with partitions by event time rejects a message whose partition was dropped, so nothing is applied twice.
-  'escape.isRefused': step('late messages are rejected', '1', 'inbox.refusingPartition >= noTime'),
+  'escape.isRefused': step('late messages are rejected', '1', 'either(ifGiven(inbox.refusingPartition, 1), 0)'),
   'escape.retryShare': declareLateShare('horizon.producerRetry', 'producer retries'),
   'escape.producerRetry': declareMissed('duplicates.producerRetry', 'escape.retryShare', 'producer retries'),
   'escape.resendShare': declareLateShare('horizon.upstream', 'upstream resends'),
@@ -41,7 +41,11 @@ const escapes = cite(sections.missed, {
     'msg/day',
     'when(crash.redeliveredAfter > window.effective, duplicates.consumerCrash)',
   ),
-  'escape.lateShare': declareLateShare('horizon.redelivery', 'other redeliveries'),
+  'escape.lateShare': step(
+    'share of other redeliveries after the window',
+    'share',
+    'horizon.redelivery > window.effective ? 1 - window.effective / horizon.redelivery : 0',
+  ),
   'escape.otherRedeliveries': step(
     'other missed redeliveries',
     'msg/day',

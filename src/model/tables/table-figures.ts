@@ -231,12 +231,17 @@ export const columnSizeFigures: Declarations = {
  * "lean" size: that of a table with only the declared columns and indexes, and no unusual bloat.
  */
 export const declareMeasuredSize = (estimate: FigureDeclaration): Declarations => ({
+  'table.measuredRow': step(
+    'measured row with an added index',
+    'B/row',
+    'measured.bytesPerRow + measured.addedBytesPerRow',
+  ),
   'table.leanBytesPerRow': { ...estimate, label: 'bytes per row of a lean table' },
   'table.bytesPerRow': {
     label: 'bytes per row',
     unit: 'B/row',
     expression:
-      'table.leanBytesPerRow * capped(measured.rowSize / inbox.leanBytesPerRow) + positive(measured.rowSize - inbox.leanBytesPerRow)',
+      'table.leanBytesPerRow * capped(table.measuredRow / inbox.leanBytesPerRow) + positive(table.measuredRow - inbox.leanBytesPerRow)',
     note: 'The measured size. What the rows hold beyond the estimate is kept in every other layout too.',
     source: sections.rowSize,
   },

@@ -27,11 +27,11 @@ export function deriveDemand(inputs: Inputs, tables: readonly string[], medium: 
         of(table, 'updatesPerSecond') * units +
         of(table, 'deletesPerSecond') * (units + indexes)
       );
-    const byPut = units * 2 ** read(inputs, 'provision.keyInTransaction');
+    const byPut = units * (read(inputs, 'provision.keyInTransaction') === 1 ? 2 : 1);
     return (
       of(table, 'insertsPerSecond') * (byPut + indexes) +
       rejected * byPut +
-      of(table, 'updatesPerSecond') * units * 2 ** read(inputs, 'provision.inTransaction') +
+      of(table, 'updatesPerSecond') * units * (read(inputs, 'provision.inTransaction') === 1 ? 2 : 1) +
       of(table, 'deletesPerSecond') * (units + indexes)
     );
   });

@@ -2,12 +2,6 @@ import type { Equivalence } from './judge.ts';
 
 export const commonEquivalences: readonly Equivalence[] = [
   {
-    figures: /^(?:narrowCheck\.peakRows|memory\.missedShare)$/,
-    change:
-      /→ (?:narrowCheck\.isUncleaned >= 0|window\.required > either\(window\.withoutExpiry, window\.configured \/ memory\.expiresKeys\))$/,
-    because: 'that input is 1 or absent',
-  },
-  {
     figures: /^assumed\.deadLetter$/,
     change: /→ (?:total|longest)\(deadLetter\.before, noTime\)$/,
     because: 'no age is below 0',
@@ -21,17 +15,17 @@ export const commonEquivalences: readonly Equivalence[] = [
   {
     figures: /^(?:window\.withoutExpiry|memory\.rows|narrowCheck\.otherWindow)$/,
     change:
-      /window\.uncleaned.* → (?:longest\(window\.requested, window\.default\)|inbox\.isUncleaned \* window\.requested|narrowCheck\.isUncleaned \* narrowCheck\.window)$/,
+      /window\.uncleaned.* → (?:longest\(window\.requested, window\.default\)|when\(inbox\.isUncleaned, window\.requested\)|when\(narrowCheck\.isUncleaned, narrowCheck\.window\))$/,
     because: 'that is the window of a table without cleanup',
   },
   {
     figures: /^memory\.(?:missedShare|replayWithin)$/,
-    change: /→ (?:window\.required > )?longest\(window\.withoutExpiry, window\.configured \* memory\.expiresKeys\)$/,
+    change: /→ (?:window\.required > )?longest\(window\.withoutExpiry, when\(memory\.expiresKeys, window\.configured\)\)$/,
     because: 'keys that never expire already outlast every bounded delay',
   },
   {
     figures: /^memory\.missedShare$/,
-    change: /→ window\.required > total\(window\.withoutExpiry, window\.configured \* memory\.expiresKeys\)$/,
+    change: /→ window\.required > total\(window\.withoutExpiry, when\(memory\.expiresKeys, window\.configured\)\)$/,
     because: 'keys that never expire already outlast every bounded delay',
   },
   {
@@ -41,35 +35,13 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^uniqueKey\.limit$/,
-    change: /^given\(uniqueKey\.keyBytes\) → given\(uniqueKey\.bytesPerRow\)$/,
+    change: /^ifGiven\(uniqueKey\.keyBytes, .+ → ifGiven\(uniqueKey\.bytesPerRow, /,
     because: 'one follows from the other, so both are present or absent',
-  },
-  {
-    figures: /^uniqueKey\.limit$/,
-    change: /→ shortest\(0 \* given\(source\.partitions\), 1\)$/,
-    because: 'the first value is 0 or absent',
   },
   {
     figures: /^loss\.atMostOnce$/,
     change: /^atMost\((?<causes>total\(.+\)), duplicates\.ceiling\) → atMost\(\k<causes>, duplicates\.hop2\)$/,
     because: 'duplicates.hop2 is these causes and one more, under the same ceiling',
-  },
-  {
-    figures: /^memory\.evictsAfter$/,
-    change: /→ given\(memory\.leastKept\) \* memory\.fits \/ \(/,
-    because: 'the last factor is 1 or absent',
-  },
-  {
-    figures: /^design\..*\.hop[12]Left$/,
-    change:
-      /^either\((?<horizon>.+), (?<memory>.+)\) <= \k<memory> → longest\(\k<horizon>, \k<memory>\) <= \k<memory>$/,
-    because: 'a horizon is within a memory exactly when the longer of the two is',
-  },
-  {
-    figures: /^design\..*\.hop1Left$/,
-    change:
-      /^either\((?<horizon>.+), longest\((?<memories>.+)\)\) <= (?<both>.+) → either\(\k<horizon>, shortest\(\k<memories>\)\) <= \k<both>$/,
-    because: 'any one of the memories stands for a horizon that nobody gave: it is within the longest of them',
   },
   {
     figures: /^window\.default$/,
@@ -103,17 +75,6 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'a duration is never negative',
   },
   {
-    figures: /^design\..*\.hop[12]Left$/,
-    change:
-      /→ either\((?:horizon\.\w+|longest\((?:either\([^()]+\))?[^()]+\)), (?:noTime|longest\([^()]*noTime[^()]*\))\) <= /,
-    because: 'a delay that is not set counts as covered, and so does no delay',
-  },
-  {
-    figures: /^narrowCheck\.(?:relayDelay|otherWindow)$/,
-    change: /^(?<log>given\(source\.partitions\)) \* (?<one>[\w.]+) → \k<log> \/ \k<one>$/,
-    because: 'both factors are 1 or absent',
-  },
-  {
     figures: /^narrowCheck\.relayDelay$/,
     change: /^either\((?<outages>outbox\.outage, .+)\) → shortest\(\k<outages>\)$/,
     because: 'horizon.outbox already includes a stated outage',
@@ -129,25 +90,9 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'this is read where there is no interval, and then the worst is what is repeated at once',
   },
   {
-    figures: /^(?!narrowCheck)/,
-    change: /^(?<value>.+) \* (?<one>given\(.+\)|memory\.expiresKeys) → \k<value> \/ \k<one>$/,
-    because: 'what is given is 1 or absent',
-  },
-  {
-    figures: /^(?:escape|broker|keys)\./,
-    change: /^(?<window>.+) > producer\.keyLifetime → \k<window> >= producer\.keyLifetime$/,
-    because: 'of two equal windows either is the shorter one',
-  },
-  {
     figures: /^memory\.evictsAfter$/,
     change: /^memory\.fits < window\.requested \* workload\.peakFactor → memory\.fits <= /,
     because: 'numbers that fit exactly do not come up',
-  },
-  {
-    figures: /^(?:escape|refused)\./,
-    change:
-      /^(?:0 \* given\(inbox\.refusingPartition\) → 0 \/|either\(0 \* given\(inbox\.refusingPartition\), 1\) → shortest)/,
-    because: 'what is given is 1 or absent, and nothing is less than all',
   },
   {
     figures: /^(?:memory|bloom|cuckoo|observed|broker|effect|position|outbox|design|retry|run)\./,
@@ -161,14 +106,9 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'a share is never above all',
   },
   {
-    figures: /^effect\.rowsPerDay$/,
-    change: /^effect\.keepsRepeats \* traffic\.perDay → effect\.keepsRepeats \/ traffic\.perDay$/,
-    because: 'it counts only whether both are there',
-  },
-  {
     figures: /^(?:horizon\.outage|outage\.unsettled)$/,
     change:
-      /^(?!horizons\.outage > sender).+ → (?:outage\.recoveryTime > noTime|given\(outage\.recoveryTime\)|.+ : outage\.recoveryTime)$/,
+      /^(?!\(?horizons\.outage > sender).+ → (?:outage\.recoveryTime > noTime|ifGiven\(outage\.recoveryTime, .+|.+ : outage\.recoveryTime)$/,
     because: 'an outage is absent or zero together with its drain',
   },
   {
@@ -177,19 +117,14 @@ export const commonEquivalences: readonly Equivalence[] = [
     because: 'the second share is 0 or absent',
   },
   {
-    figures: /^horizon\.outage$/,
-    change: /^0 \/ 0 → 1 \/ 0$/,
-    because: 'neither an absent nor an infinite retry time is the shortest',
-  },
-  {
     figures: /^outage\.(?:redeliveryDelay|unsettled)$/,
     change:
-      /^(?:horizons\.outage > sender.+ → horizon\.outage > sender.+|given\(horizons\.outage\) → given\(horizon\.outage\))$/,
+      /^(?:horizons\.outage > sender.+ → horizon\.outage > sender.+|ifGiven\(horizons\.outage, .+ → ifGiven\(horizon\.outage, .+)$/,
     because: 'the delay exists with the outage, and exceeds the retries only if the outage does',
   },
   {
     figures: /^narrowCheck\.backlogRows$/,
-    change: /→ shortest\(memory\.hasTtl \* horizons\.outage, outage\.recoveryTime\)$/,
+    change: /→ shortest\(when\(memory\.hasTtl, horizons\.outage\), outage\.recoveryTime\)$/,
     because: 'the recovery includes the outage',
   },
   {
@@ -210,12 +145,12 @@ export const commonEquivalences: readonly Equivalence[] = [
   {
     figures: /^memory\.fits$/,
     change:
-      /^either\((?<one>given\(memory\.leastKept\)), memory\.refuses\) → (?:either\(memory\.refuses, \k<one>|(?:longest|shortest)\(\k<one>, memory\.refuses)\)$/,
+      /^either\((?<one>ifGiven\(memory\.leastKept, 1\)), memory\.refuses\) → (?:either\(memory\.refuses, \k<one>|(?:longest|shortest)\(\k<one>, memory\.refuses)\)$/,
     because: 'both are 1 or absent',
   },
   {
     figures: /^keys\.escaping$/,
-    change: /^given\(keys\.window\) → given\(keys\.retention\)$/,
+    change: /^ifGiven\(keys\.window, .+ → ifGiven\(keys\.retention, /,
     because: 'a window is there where the memory of the provider is',
   },
   {
@@ -235,7 +170,7 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^commit\.(?:fetched|ofUsualFetch)$/,
-    change: /^given\(commit\.fetch\) → given\(commit\.of(?:Backlog|UsualFetch)\)$/,
+    change: /^(?<before>ifGiven\(.*)commit\.fetch(?<after>, shortest.+) → \k<before>commit\.of(?:Backlog|UsualFetch)\k<after>$/,
     because: 'half of a fetch is given where the fetch is',
   },
   {
@@ -324,8 +259,8 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^claim\.interruptedPerDay$/,
-    change: /→ shortest\(1 - sender\.deliversOnce, 1\)$/,
-    because: 'the first is 0 or absent',
+    change: /→ sender\.deliversOnce >= 0$/,
+    because: 'it is 1 or absent',
   },
   {
     figures: /^claim\.repeatedPerDay$/,
@@ -334,7 +269,11 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^design\.claim\.hop2Left$/,
-    change: /\* duplicates\.hop2 → .+ \* design\.keyedInbox\.hop2Left$/,
-    because: 'an inbox with the same window has the same factor of 0 or 1',
+    change: /^unless\(.+, duplicates\.hop2\) → unless\(.+, design\.keyedInbox\.hop2Left\)$/,
+    because: 'an inbox with the same window misses them under the same condition',
   },
+  { figures: /^(?:escape\.|uniqueKey\.limit$)/, change: /^either(?<flag>\(ifGiven\([\w.]+, 1\), 0\)) → (?:total|longest)\k<flag>$/, because: 'the first value is 1 or absent' },
+  { figures: /^design\..*\.hop[12]Left$/, change: /^longest(?<delay>\([\w.]+, noTime\)) <= .+ → total\k<delay> <= /, because: 'a duration is never negative' },
+  { figures: /^design\..*\.hop[12]Left$/, change: /^(?<delays>longest\(.+, )noTime\) <= (?<window>[\w.]+) → \k<delays>\k<window>\) <= \k<window>$/, because: 'a delay is within a window exactly when the longer of the two is' },
+  { figures: /^uniqueKey\.limit$/, change: /→ ifGiven\(source\.partitions, 2\)$/, because: 'a negative size is never the largest' },
 ];

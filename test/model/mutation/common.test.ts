@@ -68,7 +68,7 @@ const corners: readonly Inputs[] = [
     'horizons.deadLetter',
     'replay.segmentLife',
     'deadLetter.longestRetention',
-  ].map((delay) => ({
+  ].flatMap((delay) => [1, Number.NaN].map((followsRetries) => ({
     'memory.windowSaid': Number.NaN,
     'workload.throughput': 64,
     'consumer.drainRate': 64,
@@ -78,8 +78,9 @@ const corners: readonly Inputs[] = [
     'sender.drops': Number.NaN,
     'horizons.maximumAge': Number.NaN,
     'horizons.outage': 60,
+    'deadLetter.followsRetries': followsRetries,
     [delay]: 1e11,
-  })),
+  }))),
   // Endless redelivery leaves it to a long outage.
   {
     'memory.windowSaid': Number.NaN,

@@ -18,18 +18,13 @@ export const costEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^provision\.vcpus(?:Low|High)$/,
-    change: /→ (?:longest\(given\(provision\.tpcbPerVcpu\) \/|shortest\(given\(provision\.tpcbPerVcpu\) \*) /,
+    change: /→ (?:longest\(ifGiven\(provision\.tpcbPerVcpu, 1 |shortest\(ifGiven\(provision\.tpcbPerVcpu, calibrated)/,
     because: 'a calibrated range is within the default range',
   },
   {
     figures: /^provision\.drainIops$/,
-    change: /^given\(provision\.commitsPerSecond\) → given\(provision\.iops\)$/,
+    change: /^ifGiven\(provision\.commitsPerSecond, .+ → ifGiven\(provision\.iops, /,
     because: 'the IOPS are known exactly when the commits and the added IOPS are',
-  },
-  {
-    figures: /^cost\.writesQuantity$/,
-    change: /→ provision\.writesPerSecond \/ provision\.bytesPerRow$/,
-    because: 'it counts only whether both are known',
   },
   {
     figures: /^cost\.writesQuantity$/,
@@ -63,11 +58,6 @@ export const costEquivalences: readonly Equivalence[] = [
     figures: /^cost\.usage/,
     change: /^cost\.monthly(?<rest> \* shortest\(1, provision\.memoryBytes .+) → cost\.instance\k<rest>$/,
     because: 'cache capacity has no other charge',
-  },
-  {
-    figures: /Quantity$/,
-    change: /→ billing\.dedicated(?: \* load\.shards)? \/ given\(provision\.\w+\)$/,
-    because: 'what is given is 1 or absent',
   },
   {
     figures: /^cost\.total$/,

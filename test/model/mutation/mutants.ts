@@ -51,6 +51,7 @@ const isArithmetic = (operator: string): boolean => '*/+-'.includes(operator);
 
 /** The other trees that one node may become, names aside. */
 function listChanges(node: MathNode): readonly MathNode[] {
+  if (pathOf(node) === 'absent') return [new ConstantNode(0)];
   if (isConstantNode(node)) return [new ConstantNode(node.value + 1)];
   if (isOperatorNode(node)) {
     if (node.args.length === 1) return node.args;
@@ -83,6 +84,10 @@ const isUnitOfZero = (name: string, parent: MathNode | undefined): boolean =>
   parent.op === '*' &&
   parent.args.some((side) => isConstantNode(side) && side.value === 0);
 
+/** A step that `ifGiven` only asks for. It is mutated where its value is read, and here only left out. */
+const isOnlyNeeded = (node: MathNode, parent: MathNode | undefined): boolean =>
+  isFunctionNode(parent) && parent.fn.name === 'ifGiven' && parent.args.at(-1) !== node;
+
 const print = (node: MathNode): string => node.toString({ parenthesis: 'auto' });
 
 /** Dotted names as single symbols, which mathjs prints much faster. */
@@ -96,9 +101,10 @@ export function listMutants(expression: string): readonly Mutant[] {
   const root = flatten(parse(expression));
   const mutants: Mutant[] = [];
   const visit = (node: MathNode, around: MathNode, ancestors: readonly MathNode[]): void => {
-    const replaces = pathOf(node);
+    const replaces = pathOf(node) === 'absent' ? undefined : pathOf(node);
     if (replaces !== undefined && isUnitOfZero(replaces, ancestors.at(-1))) return;
-    const shown = replaces !== undefined || isConstantNode(node) || isComparison(around) ? around : node;
+    if (replaces === undefined && isOnlyNeeded(node, ancestors.at(-1))) return;
+    const shown = pathOf(node) !== undefined || isConstantNode(node) || isComparison(around) ? around : node;
     for (const other of replaces === undefined ? listChanges(node) : [new SymbolNode(placeholder)]) {
       const apply = (any: MathNode): MathNode =>
         any === node ? other : ancestors.includes(any) ? any.map(apply) : any;

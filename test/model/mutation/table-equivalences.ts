@@ -1,7 +1,6 @@
 import type { Equivalence } from './judge.ts';
 
 export const tableEquivalences: readonly Equivalence[] = [
-  { figures: /droppedPartition$/, change: /→ narrowCheck\.isUncleaned >= 0$/, because: 'it is 1 or absent' },
   {
     figures: /cleanup\.ceiling$/,
     change: /^either\((?<ceilings>.+)\) → shortest\(\k<ceilings>\)$/,
@@ -10,7 +9,7 @@ export const tableEquivalences: readonly Equivalence[] = [
   {
     figures: /insertsPerSecond$/,
     change:
-      /→ given\(table\.rows\) \* 0 \* (?:table\.rows|oneRow \/ (?:oneYear|oneDay|oneHour|oneSecond|usualWindow|leastResendDelay|assumed\w+|\w+Statement|\w+Flush|busyHostDelay|mongodbRewriteTime|batchedMessageTime))$/,
+      /→ 0 \* (?:table\.rows|oneRow \/ (?:oneYear|oneDay|oneHour|oneSecond|usualWindow|leastResendDelay|assumed\w+|\w+Statement|\w+Flush|busyHostDelay|mongodbRewriteTime|batchedMessageTime))$/,
     because: 'the other factors only give the zero a unit',
   },
   {
@@ -18,11 +17,6 @@ export const tableEquivalences: readonly Equivalence[] = [
     change: /^table\.insertsPerSecond \* table\.window → table\.insertsPerSecond \* oneDay$/,
     because: "the consumer's outbox keeps its rows for a day",
     isBroad: true,
-  },
-  {
-    figures: /relayPolls$/,
-    change: /→ given\(table\.insertsPerSecond\)(?: \/ 1)?$/,
-    because: 'the switch is on, so its factor is 1',
   },
   {
     figures: /rewrittenShare$/,
@@ -35,14 +29,9 @@ export const tableEquivalences: readonly Equivalence[] = [
     because: 'a row in TOAST storage exceeds one chunk',
   },
   {
-    figures: /dueShare$/,
-    change: /→ 0 \/ given\(.*sizedRows\)$/,
-    because: 'what is given is 1 or absent',
-  },
-  {
     figures: /./,
     change:
-      /^(?<before>.*)either(?<rest>\([\w.]+, (?:0|0 \* one\w+|noTime)\).*) → \k<before>(?:total|longest)\k<rest>$/,
+      /^(?<before>.*)either(?<rest>\([\w.]+(?: \/ oneRow)?, (?:0|0 \* one\w+|noTime)\).*) → \k<before>(?:total|longest)\k<rest>$/,
     because: 'counts, sizes and durations are never negative',
   },
   {
@@ -56,26 +45,20 @@ export const tableEquivalences: readonly Equivalence[] = [
     because: 'there is at least one stream, and the formula applies that default twice',
   },
   {
-    figures: /(?:timestampTuple|pageFill|treeBytesPerRow)$/,
-    change:
-      /^(?<before>.*)either\((?<count>[\w.]+), [01]\)(?<limit> > \d) → \k<before>\k<count>\k<limit>$|→ either\(table\.key\.streams, 2\) > 2$/,
-    because: 'neither the default nor an absent value exceeds the limit',
-  },
-  {
     figures: /Fill$/,
-    change: /^(?<jitter>either\(table\.key\.jitter, 0 \* oneRow\)) <= (?<limit>.+) → \k<jitter> < \k<limit>$/,
+    change: /^(?<jitter>either\(table\.key\.jitter \/ oneRow, 0\)) <= (?<limit>.+) → \k<jitter> < \k<limit>$/,
     because: 'neighbouring segments meet at the measured point',
   },
   {
     figures: /Fill$/,
     change:
-      /→ (?:either\(table\.key\.jitter, (?:1 \* )?oneRow\) <= .+|table\.key\.jitter(?: <= (?!10 ).+)?)$|^0 \* oneRow → (?:1 \* )?oneRow$/,
+      /→ (?:either\(table\.key\.jitter \/ oneRow, 1\)(?: <= .+)?|table\.key\.jitter \/ oneRow(?: <= (?!10$).+)?)$/,
     because: 'a jitter that is not set, or of one row, takes the first branch and never reaches the others',
   },
   {
     figures: /mysql\.pageFill$/,
     change:
-      /→ .*[?:] (?:positionRateHigh|innodbFillSecondary|bestUncachedRate)(?:$| : \(\(either\(table\.key\.jitter, 0 \* oneRow\) <= 200 )|<= 10 \* oneRow → either\(table\.key\.jitter, 0 \* oneRow\) <= oneRow$/,
+      /→ .*[?:] (?:positionRateHigh|innodbFillSecondary|bestUncachedRate)(?:$| : \(\(either\(table\.key\.jitter \/ oneRow, 0\) <= 200\))/,
     because: 'the fill is the lower of two values, and the other one is at most 15/16',
   },
   {
@@ -102,18 +85,13 @@ export const tableEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /integerKey\.saved$/,
-    change: /→ table\.postgres\.vacuumedPages > 0$/,
+    change: /→ table\.postgres\.vacuumedPages \? /,
     because: 'vacuum changes pages exactly when rows are deleted',
   },
   {
     figures: /revisitedPages$/,
-    change: /^given\(table\.postgres\.vacuumKeys\) → given\(table\.rows\)$/,
+    change: /^ifGiven\(table\.postgres\.vacuumKeys, .+ → ifGiven\(table\.rows, /,
     because: 'the keys between two vacuums are known exactly when the rows are',
-  },
-  {
-    figures: /keptShare$/,
-    change: /→ given\(table\.postgres\.cachedShare\) \/ given\(table\.postgres\.changedShare\)$/,
-    because: 'what is given is 1 or absent',
   },
   {
     figures: /pageWritesPerSecond$/,
@@ -169,7 +147,7 @@ export const tableEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /mysql\.pageFill$/,
-    change: /→ table\.key\.jitter <= 10 \* oneRow$/,
+    change: /→ table\.key\.jitter \/ oneRow <= 10$/,
     because: 'the second segment then has no finite value at a jitter of 0, and the fill of the streams applies',
   },
   {
@@ -185,7 +163,7 @@ export const tableEquivalences: readonly Equivalence[] = [
   {
     figures: /vacuumReadsPerSecond$/,
     change:
-      /^table\.insertsPerSecond \* table\.postgres\.evictedRows → table\.deletesPerSecond \* table\.postgres\.evictedRows$/,
+      /^table\.insertsPerSecond(?<pages> \* \(table\.postgres\.sequentialPages .+) → table\.deletesPerSecond\k<pages>$/,
     because: 'rows are deleted at the rate of the inserts, or not at all',
   },
   {
