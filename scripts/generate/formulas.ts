@@ -16,7 +16,7 @@ import { unaryVocabulary, vocabulary } from '../model/formula/vocabulary.ts';
 
 const { ${called.join(', ')} } = { ...vocabulary, ...unaryVocabulary };
 
-export const formulas: Readonly<Record<string, readonly [Formula['compute'], Formula['isAbsent']]>> = {
+export const formulas: Readonly<Record<string, Formula>> = {
 ${entries}
 };`;
 }
@@ -31,10 +31,10 @@ function generateEntry(expression: string): string {
   }
   const value = translateValue(tree, (name) => `values[at[${reads.indexOf(name)}]!]!`);
   return `  // ${shape}
-  '${key}': [
-    (values, ${reads.length === 0 ? '_at' : 'at'}, slot) => { values[slot] = ${value}; },
-    ${absenceFunction(translateAbsence(tree, (name) => `lacks(${reads.indexOf(name)})`))},
-  ],`;
+  '${key}': {
+    compute: (values, ${reads.length === 0 ? '_at' : 'at'}, slot) => { values[slot] = ${value}; },
+    isAbsent: ${absenceFunction(translateAbsence(tree, (name) => `lacks(${reads.indexOf(name)})`))},
+  },`;
 }
 
 const absenceFunction = (condition: string | undefined): string =>

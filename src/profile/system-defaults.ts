@@ -27,7 +27,7 @@ import { defaultProvenance, systemProvenance } from './provenance.ts';
 import { systemRoles } from './system-names.ts';
 import { describeUnlistedSystem } from './unlisted-system.ts';
 import { readValue } from './value.ts';
-import { keepRecent, printExact } from '../units/index.ts';
+import { printExact } from '../units/index.ts';
 
 /**
  * The input defaults of the systems that a profile names. A system is a broker, client or database in the built-in
@@ -165,13 +165,11 @@ export function readDefault(path: string, value: string): ValueResult | undefine
   return declaration && tree && readValue(path, declaration, tree);
 }
 
-const keepDefault = keepRecent<ValueResult | undefined>();
-
 function toDefaultStatement(
   { id, facts }: System,
   { path, value, fact }: Record<'path' | 'value' | 'fact', string>,
 ): Statement {
-  const result = keepDefault(`${path}=${value}`, () => readDefault(path, value));
+  const result = readDefault(path, value);
   if (result?.ok !== true) throw new Error(`system ${id} fills in ${path} with "${value}", which the build rejects`);
   const provenance = systemProvenance(
     id,

@@ -15,7 +15,6 @@ import { outboxTable } from '../tables/outbox.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
 import { type Change, type Check, makesInfeasible, type Terms } from './check.ts';
 import { listDeadlines } from './deadlines.ts';
-import { joinKeys } from './demand-figures.ts';
 import { listStoredTables } from './demand.ts';
 import { listLoadChecks } from './load-checks.ts';
 import { findTargetUtilization, holdsEffect } from './load.ts';
@@ -318,8 +317,6 @@ function checkRows(table: TableSpec, { name, itemSizeLimit = Number.NaN }: Store
   return usesDeleteJob ? [itemSize, checkCleanup('cleanup.cannot-keep-up', table, 'cleanup.ceiling')] : [itemSize];
 }
 
-const storeChecks = new WeakMap<Store, Map<string, readonly Check[]>>();
-
 function declareStoreChecks(tables: readonly TableSpec[], store: Store): readonly Check[] {
   const [main, ...others] = tables.toSorted((a, b) => Number(a.role === 'offsets') - Number(b.role === 'offsets'));
   // An outbox has checks of its own.
@@ -328,14 +325,10 @@ function declareStoreChecks(tables: readonly TableSpec[], store: Store): readonl
     : [...checkSpace(main, others, store), ...tables.flatMap((table) => checkRows(table, store))];
 }
 
-/** The checks of a design's tables in the dedup store. They do not depend on quantities, so they are declared once. */
-export const listStoreChecks = memoizeBy((profile, design: Design): readonly Check[] => {
-  const [tables, store] = [listStoredTables(profile, design), storeOf(profile)];
-  const [known, key] = [storeChecks.get(store) ?? new Map<string, readonly Check[]>(), joinKeys(tables)];
-  const checks = known.get(key) ?? declareStoreChecks(tables, store);
-  if (!known.has(key)) storeChecks.set(store, known.set(key, checks));
-  return checks;
-});
+/** The checks of a design's tables in the dedup store. */
+export const listStoreChecks = memoizeBy((profile, design: Design): readonly Check[] =>
+  declareStoreChecks(listStoredTables(profile, design), storeOf(profile)),
+);
 
 export const listChecks = memoizeBy((profile, design: Design): readonly Check[] => [
   ...listLoadChecks(profile, design),

@@ -174,15 +174,9 @@ function cureErrors(context: DesignContext): Cure | undefined {
   };
 }
 
-const cures = new WeakMap<DesignContext['value'], readonly Cure[]>();
-
 /** The settings that cause duplicates, each with its correction. Timeouts come first. */
-export function listCures(context: DesignContext): readonly Cure[] {
-  const known =
-    cures.get(context.value) ?? [cureOverruns(context), cureErrors(context)].filter((cure) => cure !== undefined);
-  cures.set(context.value, known);
-  return known;
-}
+export const listCures = (context: DesignContext): readonly Cure[] =>
+  [cureOverruns(context), cureErrors(context)].filter((cure) => cure !== undefined);
 
 export const describeOption = (option: readonly Correction[]): string =>
   [...new Set(option.map(({ text }) => text))].join(', and ');

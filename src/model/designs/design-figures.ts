@@ -1,5 +1,4 @@
 import type { FigureDeclaration } from '../formula/figure.ts';
-import { cacheIds } from '../formula/intern.ts';
 import { type DesignPart, designParts } from '../results/design.ts';
 import { loadMetrics } from '../stores/load.ts';
 import { consumerOutboxTable } from '../tables/consumer-outbox.ts';
@@ -65,7 +64,7 @@ export const designMetrics = {
   },
 } as const satisfies Record<DesignPart, Pick<FigureDeclaration, 'label' | 'unit' | 'note'>>;
 
-export const designFigure = cacheIds(({ key }: Design, part: DesignPart): string => `design.${key}.${part}`);
+export const designFigure = ({ key }: Design, part: DesignPart): string => `design.${key}.${part}`;
 
 /** Maps each metric of a design to the id of the table's metric that contributes to it. */
 export function listTerms(table: TableSpec, isOnlyTable = false): Expressions {

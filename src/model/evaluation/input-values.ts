@@ -7,27 +7,17 @@ import { memoize } from '../inputs/memoize.ts';
 import { applies, type Intermediate, type Profile } from '../inputs/profile.ts';
 import { derivedInputs } from './derived.ts';
 
-const inputsBehind = new WeakMap<ReadonlySet<string>, readonly string[]>();
-
 /** The profile keys that these metrics depend on. */
 export function listInputsBehind(figures: readonly SheetFigure[], ids: readonly string[]): readonly string[] {
-  const names = findDependencies(figures, ids);
-  const paths =
-    inputsBehind.get(names) ??
-    [...new Set([...names].flatMap((name) => derivedInputs.get(name)?.from ?? name))].filter(isInputPath);
-  inputsBehind.set(names, paths);
-  return paths;
+  const paths = [...findDependencies(figures, ids)].flatMap((name) => derivedInputs.get(name)?.from ?? name);
+  return [...new Set(paths)].filter(isInputPath);
 }
 
 const derivedNames = [...derivedInputs.keys()];
 const sources = [...derivedInputs.values()].map(({ from }): readonly string[] => from);
-const readers = new Map<string, readonly string[]>();
 
-function listReaders(path: string): readonly string[] {
-  const names = readers.get(path) ?? derivedNames.filter((_name, index) => sources[index]?.includes(path));
-  readers.set(path, names);
-  return names;
-}
+const listReaders = (path: string): readonly string[] =>
+  derivedNames.filter((_name, index) => sources[index]?.includes(path));
 
 /** These profile keys and every input derived from them. */
 export function withDerivedInputs(paths: readonly string[]): readonly string[] {
@@ -62,27 +52,20 @@ function readStated(profile: Profile, path: string): number {
 type InputReader = (profile: Profile) => number;
 
 const inputReaders = new Map<string, InputReader>();
-const readNothing: InputReader = () => Number.NaN;
 
 /** Deriving all inputs takes many times as long as evaluating the formulas, so each is memoized. */
-function findInputReader(name: string): InputReader {
-  const known = inputReaders.get(name);
-  if (known !== undefined) return known;
+function createInputReader(name: string): InputReader {
   const derived = derivedInputs.get(name);
-  if (derived === undefined && !isInputPath(name)) return readNothing;
+  if (derived === undefined && !isInputPath(name)) return () => Number.NaN;
   const read = memoize(derived?.value ?? ((profile) => readStated(profile, name)));
   inputReaders.set(name, read);
   return read;
 }
 
 /** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
-export const inputNumber = (profile: Profile, name: string): number => findInputReader(name)(profile);
-
-const readersOfSheets = new WeakMap<Sheet, readonly InputReader[]>();
+export const inputNumber = (profile: Profile, name: string): number =>
+  (inputReaders.get(name) ?? createInputReader(name))(profile);
 
 /** The values of `sheet.inputs` for a profile. */
-export function readInputs(profile: Profile, sheet: Sheet): number[] {
-  const own = readersOfSheets.get(sheet) ?? sheet.inputs.map(findInputReader);
-  readersOfSheets.set(sheet, own);
-  return own.map((read) => read(profile));
-}
+export const readInputs = (profile: Profile, sheet: Sheet): number[] =>
+  sheet.inputs.map((name) => inputNumber(profile, name));

@@ -47,14 +47,14 @@ export function readResult(
 }
 
 /** A formula linked to slots, which are indexes into one array of values: first the metrics, then the inputs. */
-interface Step extends Formula {
+interface LinkedFormula extends Formula {
   /** The slot that receives the result. */
   readonly slot: number;
   /** The slot of each name that the formula reads. */
   readonly at: readonly number[];
 }
 
-function findFormula({ expression }: FigureDeclaration): readonly [Formula['compute'], Formula['isAbsent']] {
+function findFormula({ expression }: FigureDeclaration): Formula {
   const code = formulas[splitExpression(expression).key];
   if (code !== undefined) return code;
   throw new Error(
@@ -91,15 +91,22 @@ export function compileSheet(
     return slotOf(name);
   };
   const figures: SheetFigure[] = [];
-  const addStepReads = (name: string): readonly string[] => {
-    const figure = figures[positions.get(name) ?? figures.length];
-    return figure?.isStep ? [name, ...figure.reads] : [name];
+  const linked: LinkedFormula[] = [];
+  const isSlotOfStep = (slot: number): boolean => slot < figures.length && figures[slot]?.isStep === true;
+  // A metric reads the same names however its formula is divided into steps.
+  const addStepReads = (names: readonly string[]): readonly string[] => {
+    const all = new Set<string>();
+    for (const name of names) {
+      all.add(name);
+      if (isSlotOfStep(slotOf(name))) figures[slotOf(name)]?.reads.forEach((read) => all.add(read));
+    }
+    return [...all];
   };
-  const steps: Step[] = [];
   ids.forEach((id, slot) => {
     const declaration = declarations.get(id);
     if (declaration === undefined) return;
     const names = reads.get(id) ?? [];
+    const at = names.map(link);
     const { label, unit, note, source, isStep } = declaration;
     figures.push({
       id,
@@ -108,11 +115,12 @@ export function compileSheet(
       expression: printExpression(declaration),
       note,
       source,
-      ...(isStep && { isStep }),
-      reads: [...new Set(names.flatMap(addStepReads))],
+      isStep,
+      // Only a scope can give two names the same id.
+      reads: at.some(isSlotOfStep) ? addStepReads(names) : declaration.scope ? [...new Set(names)] : names,
     });
-    const [compute, isAbsent] = findFormula(declaration);
-    steps.push({ slot, at: names.map(link), compute, isAbsent });
+    const { compute, isAbsent } = findFormula(declaration);
+    linked.push({ slot, at, compute, isAbsent });
   });
   const inputs = [...inputPositions.keys()];
   const values = new Float64Array(ids.length + inputs.length);
@@ -121,18 +129,18 @@ export function compileSheet(
     inputPositions,
     figures,
     positions,
-    evaluate: createIncrementalEvaluator(steps, inputs.length),
+    evaluate: createIncrementalEvaluator(linked, inputs.length),
     narrowed: (wanted, changing, absentInputs = []) => {
-      const absent = findAbsent(steps, Array.from(absentInputs, slotOf));
+      const absent = findAbsent(linked, Array.from(absentInputs, slotOf));
       const needed = new Set(Array.from(wanted, slotOf));
       needed.delete(-1);
-      const computed: Step[] = [];
+      const computed: LinkedFormula[] = [];
       // The loop also visits the slots that it adds.
       for (const slot of needed) {
-        const step = steps[slot];
-        if (step === undefined || absent.has(slot) || !changing.has(ids[slot] ?? '')) continue;
-        computed.push(step);
-        for (const read of step.at) needed.add(read);
+        const formula = linked[slot];
+        if (formula === undefined || absent.has(slot) || !changing.has(ids[slot] ?? '')) continue;
+        computed.push(formula);
+        for (const read of formula.at) needed.add(read);
       }
       for (const { slot } of computed) needed.delete(slot);
       computed.sort((one, other) => one.slot - other.slot);
@@ -142,24 +150,24 @@ export function compileSheet(
 }
 
 /** Keeps the values of the last call, and computes only the metrics that read one that has changed since. */
-function createIncrementalEvaluator(steps: readonly Step[], inputCount: number): Evaluate {
-  const values = new Float64Array(steps.length + inputCount);
-  const metrics = values.subarray(0, steps.length);
-  const isStale = new Uint8Array(steps.length).fill(1);
+function createIncrementalEvaluator(linked: readonly LinkedFormula[], inputCount: number): Evaluate {
+  const values = new Float64Array(linked.length + inputCount);
+  const metrics = values.subarray(0, linked.length);
+  const isStale = new Uint8Array(linked.length).fill(1);
   const readers = Array.from(values, (): number[] => []);
-  for (const { slot, at } of steps) for (const read of at) readers[read]?.push(slot);
+  linked.forEach(({ slot, at }) => at.forEach((read) => readers[read]?.push(slot)));
   const expire = (slot: number): void => void (isStale[slot] = 1);
   return (inputs, figures) => {
     for (let index = 0; index < inputCount; index++) {
       const value = inputs[index] ?? Number.NaN;
-      if (Object.is(value, values[steps.length + index])) continue;
-      values[steps.length + index] = value;
-      readers[steps.length + index]?.forEach(expire);
+      if (Object.is(value, values[linked.length + index])) continue;
+      values[linked.length + index] = value;
+      readers[linked.length + index]?.forEach(expire);
     }
     for (let slot = isStale.indexOf(1); slot >= 0; slot = isStale.indexOf(1, slot)) {
       const before = values[slot];
-      const step = steps[slot];
-      step?.compute(values, step.at, slot);
+      const formula = linked[slot];
+      formula?.compute(values, formula.at, slot);
       isStale[slot] = 0;
       if (!Object.is(values[slot], before)) readers[slot]?.forEach(expire);
     }
@@ -168,26 +176,26 @@ function createIncrementalEvaluator(steps: readonly Step[], inputCount: number):
 }
 
 /** The slots of the absent inputs and of every metric that cannot have a value without them. */
-function findAbsent(steps: readonly Step[], absentInputs: readonly number[]): ReadonlySet<number> {
+function findAbsent(linked: readonly LinkedFormula[], absentInputs: readonly number[]): ReadonlySet<number> {
   const absent = new Set(absentInputs);
   if (absent.size === 0) return absent;
-  for (const { slot, at, isAbsent } of steps) {
+  for (const { slot, at, isAbsent } of linked) {
     if (isAbsent((index) => absent.has(at[index] ?? -1))) absent.add(slot);
   }
   return absent;
 }
 
-/** @param given the slots that the steps read and do not compute */
+/** @param given the slots that the linked read and do not compute */
 function createEvaluator(
   values: Float64Array,
   firstInput: number,
   given: readonly number[],
-  steps: readonly Step[],
+  linked: readonly LinkedFormula[],
 ): Evaluate {
   return (inputs, figures) => {
     for (const slot of given)
       values[slot] = (slot < firstInput ? figures[slot] : inputs[slot - firstInput]) ?? Number.NaN;
-    for (const { slot, at, compute } of steps) {
+    for (const { slot, at, compute } of linked) {
       compute(values, at, slot);
       figures[slot] = values[slot] ?? Number.NaN;
     }

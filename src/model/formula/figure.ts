@@ -18,7 +18,7 @@ export interface FigureDeclaration {
   /** A step towards other metrics. `explain` shows it, but its id is not public and can change in any release. */
   readonly isIntermediate?: true;
   /** An intermediate that only names a part of a longer formula. Only `explain` and the reference show it. */
-  readonly isStep?: true;
+  readonly isStep?: true | undefined;
 }
 
 /** Declares a named part of a longer formula. It has no source of its own, and its label is its meaning. */

@@ -1,6 +1,5 @@
 // Splits an expression into its names and its shape. The build uses this too, so it imports nothing that is generated.
 import type { ScopedDeclaration } from './figure.ts';
-import { intern } from './intern.ts';
 
 /** The names of inputs and metrics have a dot, and those of constants and functions have none. */
 const dottedName = /\b[A-Za-z]\w*(?:\.\w+)+/g;
@@ -22,7 +21,7 @@ export function splitExpression(expression: string): Parts {
   if (known !== undefined) return known;
   const reads: string[] = [];
   const shape = expression.replace(dottedName, (name) => {
-    if (!reads.includes(name)) reads.push(intern(name));
+    if (!reads.includes(name)) reads.push(name);
     return `$${reads.indexOf(name)}`;
   });
   const parts = { shape, key: hashText(shape), reads };

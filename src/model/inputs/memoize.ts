@@ -76,7 +76,8 @@ function switchTo(profile: Profile): void {
   // A copy of a profile keeps the order of its inputs, so most are compared without a lookup.
   const inputs = [...profile.inputs.values()];
   for (let at = 0; at < inputs.length || at < currentInputs.length; at++) {
-    const [input, earlier] = [inputs[at], currentInputs[at]];
+    const input = inputs[at];
+    const earlier = currentInputs[at];
     if (input === earlier || isCopy(input, earlier)) continue;
     if (input !== undefined && !currentInputs.includes(input)) expireInput(input.path);
     if (earlier !== undefined && !profile.inputs.has(earlier.path)) expireInput(earlier.path);

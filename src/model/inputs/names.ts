@@ -1,6 +1,5 @@
 // Looks up the product names that users write for brokers, databases and services, in any common spelling.
 import { systemNames } from '../../generated/names.ts';
-import { keepRecent } from '../../units/index.ts';
 import type { SystemName } from './system.ts';
 
 export { systemNames };
@@ -20,15 +19,9 @@ const byWord = new Map<string, readonly SystemName[]>();
 for (const entry of systemNames)
   for (const word of entry.words.map(fold)) byWord.set(word, [...(byWord.get(word) ?? []), entry]);
 
-const keepMeanings = keepRecent<readonly SystemName[]>();
-
 /**
  * The entries of `systemNames` that match a name. The vendor prefix is ignored only if nothing matches with it, because
  * Azure SQL is not Google Cloud SQL.
  */
 export const listMeanings = (name: string = ''): readonly SystemName[] =>
-  keepMeanings(
-    name,
-    () =>
-      byWord.get(fold(name)) ?? byWord.get(fold(name).replace(/^google/, '')) ?? byWord.get(simplifyName(name)) ?? [],
-  );
+  byWord.get(fold(name)) ?? byWord.get(fold(name).replace(/^google/, '')) ?? byWord.get(simplifyName(name)) ?? [];

@@ -132,15 +132,6 @@ const planOwnInterval = (row: ComparedDesign): ComparedDesign =>
  * also has a row without the fix.
  */
 export function compareDesigns(stated: Plan): DesignComparison {
-  const comparison = comparisons.get(stated) ?? buildComparison(stated);
-  comparisons.set(stated, comparison);
-  return comparison;
-}
-
-/** Each output of a plan has the comparison, and one run can write several. */
-const comparisons = new WeakMap<Plan, DesignComparison>();
-
-function buildComparison(stated: Plan): DesignComparison {
   if (publishesOnly(stated.profile))
     return { rows: [], toBuild: undefined, unlisted: [], load: chooseLoad(stated, []) };
   const fixed = planCorrected(stated) ?? stated;

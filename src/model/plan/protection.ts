@@ -16,7 +16,7 @@ import { failsAt } from '../recommend/criteria.ts';
 import { weaknessOf, guaranteeHandler, guarantees } from '../recommend/guarantee.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Guarantee, Protection, ProtectionSummary } from '../results/protection.ts';
-import type { Requirement, Verdict } from '../results/verdict.ts';
+import type { Requirement } from '../results/verdict.ts';
 import { hiddenRule } from '../rules/catalogue.ts';
 import { createRuleContext } from '../rules/rule.ts';
 import { listUnread, listUnreadDelays, nameUnread } from '../rules/unread-settings.ts';
@@ -34,19 +34,14 @@ export const guaranteeWords: Readonly<Record<Guarantee, string>> = {
 
 type Assessed = Pick<Plan, 'profile' | 'verdict'> & { readonly selected: Pick<Design, 'key'> };
 
-/** Caches `assessProtection`, which one run of the `check` command calls several times for the same plan. */
-const assessed = new WeakMap<Verdict, Protection>();
-
 /** How well the selected design protects the effect: its guarantee, its risks and the delays that it misses. */
 export function assessProtection({ profile, selected: { key }, verdict }: Assessed): Protection {
-  const known = assessed.get(verdict);
-  if (known !== undefined) return known;
   const { requirements } = verdict;
   const { read } = evaluateProfile(profile);
   const context = createRuleContext(profile, read);
   const design = findEffective(context, designOf({ key }));
   const late = toleratesDuplicates(profile) ? [] : listUncovered(context, design);
-  const protection: Protection = {
+  return {
     profile,
     key,
     guarantee: guaranteeHandler(context, design),
@@ -64,8 +59,6 @@ export function assessProtection({ profile, selected: { key }, verdict }: Assess
       ? listHiddenProblems(profile, { ...context.choice(), selected: designOf({ key }) }).map(({ rule }) => rule)
       : [],
   };
-  assessed.set(verdict, protection);
-  return protection;
 }
 
 /** The protection by a given design, which need not be a candidate for this profile. */

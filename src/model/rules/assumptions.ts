@@ -109,17 +109,12 @@ function neutralize({ profile, choice }: RuleContext, assumptions: readonly Assu
   return createRuleContext(changed, evaluateProfile(changed).read, choice);
 }
 
-const withoutAssumptions = new WeakMap<RuleContext, RuleContext>();
-
 const fails = (rule: Rule, context: RuleContext): boolean => applyRule(rule, context)?.level === 'failure';
 
 /** Whether a failure disappears if nothing is assumed. */
 function restsOnAssumptions(rule: Rule, context: RuleContext): boolean {
   const assumptions = listAssumptions(context);
-  if (assumptions.length === 0) return false;
-  const other = withoutAssumptions.get(context) ?? neutralize(context, assumptions);
-  withoutAssumptions.set(context, other);
-  return !fails(rule, other);
+  return assumptions.length > 0 && !fails(rule, neutralize(context, assumptions));
 }
 
 /**

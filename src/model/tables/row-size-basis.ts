@@ -1,4 +1,3 @@
-import { intern } from '../formula/intern.ts';
 import { memoizeBy } from '../inputs/memoize.ts';
 import { isOpen, precedenceOf, type Profile, quantity, type TableSection } from '../inputs/profile.ts';
 import { contentLength, type Layout, type LayoutColumn, sumOf } from '../schema/layout.ts';
@@ -44,8 +43,8 @@ const shapeKeys = [
 ];
 
 const listPaths = (section: TableSection): { readonly rowSize: string; readonly shape: readonly string[] } => ({
-  rowSize: intern(`${section}.rowSize`),
-  shape: shapeKeys.map((key) => intern(`${section}.${key}`)),
+  rowSize: `${section}.rowSize`,
+  shape: shapeKeys.map((key) => `${section}.${key}`),
 });
 
 /** Built once, because every evaluation reads these paths for each table. */

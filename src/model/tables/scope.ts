@@ -138,13 +138,7 @@ export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): 
 function collectMetrics(table: TableSpec, store: Store, basis: SizeBasis): TableMetrics {
   const formulas = listTableFormulas(table, store, basis);
   const declared = new Map<string, ScopedDeclaration>();
-  // Cache the ids, because `scope` is called again for every formula that reads a name.
-  const ids = new Map<string, string>();
-  const scope = (name: string): string => {
-    const id = ids.get(name) ?? resolveName(table, name);
-    ids.set(name, id);
-    return id;
-  };
+  const scope = (name: string): string => resolveName(table, name);
   const declare = (name: string): void => {
     const formula = formulas[name];
     if (formula === undefined || name.slice(prefix.length) in table.bindings || declared.has(scope(name))) return;
