@@ -69,7 +69,7 @@ function shareInstance(end: UsageEnd): Declarations {
   return {
     [`cost.loadPrice${end}`]: step('price of the added CPU or I/O per node-hour', 'USD', load),
     [`cost.instanceShare${end}`]: step(
-      'share of the instances',
+      'fraction of the instances',
       'USD',
       `either(ifGiven(provision.addedVcpus, longest(cost.loadPrice${end}, cost.addedCacheGiB * price.perGiB) * cost.instanceQuantity), cost.instance)`,
     ),

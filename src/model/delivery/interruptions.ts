@@ -124,7 +124,7 @@ export const rebalances = cite(sections.rebalances, {
   },
   // An abrupt rebalance counts in full, and a graceful one by the fraction that it replays.
   'rebalance.replayingShare': step(
-    'share of all rebalances that replay',
+    'fraction of all rebalances that replay',
     'share',
     '1 - consumer.gracefulShare + consumer.gracefulShare * rebalance.gracefulReplay',
   ),

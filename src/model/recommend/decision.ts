@@ -1,5 +1,5 @@
 // The decision: size each candidate, keep the best, and then size the design that the profile states, if there is one.
-// `candidates.ts` lists the candidates, `criteria.ts` ranks the designs within one, and `thresholds.ts` has the numbers.
+// `candidates.ts` lists the candidates, `criteria.ts` ranks the designs of one, and `thresholds.ts` has the numbers.
 import type { Design } from '../designs/design.ts';
 import type { Profile, Values } from '../inputs/profile.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
@@ -22,6 +22,16 @@ function rankCandidates(open: Profile, first: Configuration): Configuration {
 }
 
 /**
+ * The stated design, or else the winner. A cleanup that the profile describes counts as a stated design only if the
+ * winner has another one.
+ */
+function sizeSelected(open: Profile, winner: Configuration, asStated: Configuration): Configuration {
+  const { challenger } = winner.context.profile;
+  if (challenger === undefined) return asStated;
+  return chooseDesigns(winner.context).stated ? size({ ...open, challenger }, chooseDesigns) : winner;
+}
+
+/**
  * Chooses or assumes what the profile does not set. The windows follow from the delays alone, the design from the
  * windows, and the batch size, partition interval and shards from the design.
  */
@@ -32,15 +42,11 @@ export function configure(stated: Profile): Configuration {
   // The values that suit a stated design must not influence the recommendation, which is therefore sized without it.
   const asStated = size(open, chooseDesigns);
   const winner = rankCandidates(open, asStated.choice.stated ? size(open, chooseRecommended) : asStated);
-  const { challenger } = winner.context.profile;
-
-  // A cleanup that the profile describes is a stated design only if it differs from the winner's.
-  const isWinnerSelected = challenger !== undefined && chooseDesigns(winner.context).stated === undefined;
-  const selected =
-    challenger === undefined ? asStated : isWinnerSelected ? winner : size({ ...open, challenger }, chooseDesigns);
+  const selected = sizeSelected(open, winner, asStated);
   const choice = { ...selected.choice, recommended: winner.choice.recommended };
 
   // A window that the dedup table shares sizes it, but has no say in the design.
+  const { challenger } = winner.context.profile;
   return followsWindow(withWindow) ? size({ ...withWindow, challenger }, () => choice) : { ...selected, choice };
 }
 

@@ -125,7 +125,7 @@ const deadRowFormulas = cite(sections.postgres, {
   ),
   'table.postgres.newRow': step('size of a new row', 'B/row', 'table.growthPerSecond / table.insertsPerSecond'),
   'table.postgres.peakBloat': step(
-    'share of the usual bloat that a peak adds',
+    'fraction of the usual bloat that a peak adds',
     'share',
     'capped(longest(table.vacuumLag, 0.2) / table.postgres.churnShare)',
   ),

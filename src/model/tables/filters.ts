@@ -29,7 +29,7 @@ export const filters = cite(sections.filters, {
     note: 'The current key count, or the keys of one window or generation.',
   },
   'bloom.setShare': step(
-    'share of bits that are set',
+    'fraction of bits that are set',
     'share',
     '1 - exp(-bloom.hashFunctions * bloom.items * bitBytes / inbox.bloom.bytes)',
   ),

@@ -8,7 +8,7 @@ import { retentionLimits, sharedKeys } from './retention-limits.ts';
 /** The share of duplicates after the window, if their delays are uniform up to `delay`. */
 const declareLateShare = (delay: string, words: string): FigureDeclaration =>
   step(
-    `share of ${words} after the window`,
+    `fraction of ${words} after the window`,
     'share',
     `ifGiven(${delay}, ${delay} > window.effective ? 1 - window.effective / ${delay} : 0)`,
   );
@@ -42,7 +42,7 @@ const escapes = cite(sections.missed, {
     'when(crash.redeliveredAfter > window.effective, duplicates.consumerCrash)',
   ),
   'escape.lateShare': step(
-    'share of other redeliveries after the window',
+    'fraction of other redeliveries after the window',
     'share',
     'horizon.redelivery > window.effective ? 1 - window.effective / horizon.redelivery : 0',
   ),

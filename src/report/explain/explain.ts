@@ -106,7 +106,9 @@ function renderSteps(steps: readonly Step[], layout: Layout, indent: number, ful
     const whole = print([...head, ' ', ...tail], indent);
     const lines = whole.length === 1 ? whole : [...print(head, indent), ...print(tail, indent + 4)];
     const about =
-      full && figure ? [`${figure.id} = ${figure.expression}`, `${figure.note} Source: ${figure.source}`] : [];
+      full && figure
+        ? [`${figure.id} = ${figure.expression}`, ...(figure.isStep ? [] : [`${figure.note} Source: ${figure.source}`])]
+        : [];
     const aboutLines = about.flatMap((text) => print(text, indent + 4)).map((line) => color.dim(line));
     const deeper = full && indent + longestId >= width ? indent : indent + 2;
     return [...lines, ...aboutLines, ...renderSteps(below, layout, deeper, full)];

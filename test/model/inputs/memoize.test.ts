@@ -8,7 +8,7 @@ import { type Profile, quantity, withValues } from '../../../src/model/inputs/pr
 import { watchInputs } from '../../../src/model/inputs/watched-inputs.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
 import { renderJson } from '../../../src/report/plan/json.ts';
-import { isExhaustive } from '../../effort.ts';
+import { byEffort } from '../../effort.ts';
 import { profileOf } from '../given.ts';
 import { drawService, type Service } from '../soundness/services.ts';
 
@@ -126,7 +126,7 @@ it('a plan is the same whatever was planned before it, or before its deferred pa
   expect(services.toReversed().map(planService).toReversed().map(print)).toEqual(inTurn);
 });
 
-it.each(Array.from({ length: isExhaustive ? 100 : 4 }, (_, at) => 11 + at))(
+it.each(Array.from({ length: byEffort(2, 100) }, (_, at) => 11 + at))(
   'a plan is the same with the memo and without it: service %i',
   (seed) => {
     const print = () => renderJson(plan(profileOf(drawService(seed).given)), '');
