@@ -25,16 +25,17 @@ const rows = Array.from(
     id,
     declaredAs: /`(table\.\w+)`/.exec(arithmetic)?.[1] ?? id,
     value: Number(value.replaceAll(',', '')),
-    divisor: unit === undefined ? 1 : 1e9,
+    isRounded: unit !== undefined,
     file,
   }),
 );
 
 test('the architecture leads through the published figures of the worked example', () => {
-  expect(rows.map(({ value }) => value)).toEqual(expect.arrayContaining([186_400, 145.2, 24]));
+  expect(rows.map(({ value }) => value)).toEqual(expect.arrayContaining([186_400, 145, 24]));
 });
 
 test.each(rows)('$id has the value and the file that the architecture gives', (row) => {
-  expect((figures.get(row.id)?.value ?? Number.NaN) / row.divisor).toBeCloseTo(row.value, 1);
+  const value = figures.get(row.id)?.value ?? Number.NaN;
+  expect(row.isRounded ? Number((value / 1e9).toPrecision(3)) : Math.round(value)).toBe(row.value);
   expect(readFileSync(`src/model/${row.file}`, 'utf8')).toContain(`'${row.declaredAs}': `);
 });

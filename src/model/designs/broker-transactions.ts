@@ -8,7 +8,7 @@ import { type Design, type DesignContext, describeInbox, type Mechanism, type Ra
 import { listOffsetReset } from './log-conditions.ts';
 import { memoizeContext } from './memoize-context.ts';
 import { dedupTableForResends } from './producing-side.ts';
-import { transactionCrossings } from './thresholds.ts';
+import { transactionCrossings } from './crossings.ts';
 
 function sourceHasTransactions(context: DesignContext): Condition {
   return {

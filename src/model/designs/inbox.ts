@@ -22,7 +22,7 @@ import { coversWithin } from './coverage.ts';
 import { type Design, type DesignContext, type Crossing, describeRowsAndBytes } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 import { memoizeContext } from './memoize-context.ts';
-import { longestHorizons, smallInboxCrossings } from './thresholds.ts';
+import { longestHorizons, smallInboxCrossings } from './crossings.ts';
 
 const gapIsAccepted: Condition = {
   id: 'crash-gap-is-accepted',

@@ -21,7 +21,7 @@ import type { Design, DesignContext, Mechanism } from './design.ts';
 import { listEventTimeConditions } from './inbox.ts';
 import { memoizeContext } from './memoize-context.ts';
 import { atLeastOnce, explainNoDedup } from './stateless.ts';
-import { keyTableCrossing, transactionCrossings } from './thresholds.ts';
+import { keyTableCrossing, transactionCrossings } from './crossings.ts';
 
 export const idempotentProducer: Design = {
   id: 'idempotent-producer',

@@ -20,7 +20,7 @@ import { letsThrough, coversWithin } from './coverage.ts';
 import type { Design, DesignContext, Crossing } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 import { memoizeContext } from './memoize-context.ts';
-import { longestHorizons, transactionCrossings } from './thresholds.ts';
+import { longestHorizons, transactionCrossings } from './crossings.ts';
 
 const isACall = ({ profile }: DesignContext): boolean => choice(profile, 'effect.kind') === 'external-call';
 

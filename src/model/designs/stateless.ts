@@ -14,7 +14,7 @@ import {
 } from './design.ts';
 import { listClientSettings } from './log-conditions.ts';
 import { memoizeContext } from './memoize-context.ts';
-import { transactionCrossings } from './thresholds.ts';
+import { transactionCrossings } from './crossings.ts';
 import { insertsRow } from './unique-row.ts';
 import { describeUpsert, listMergeConditions } from './warehouse.ts';
 

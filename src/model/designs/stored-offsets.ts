@@ -24,7 +24,7 @@ import {
   staysOnOneLog,
 } from './log-conditions.ts';
 import { memoizeContext } from './memoize-context.ts';
-import { smallInboxCrossings } from './thresholds.ts';
+import { smallInboxCrossings } from './crossings.ts';
 
 /**
  * The condition that a partition has one consumer at a time. It is not failed merely because the source is a queue,

@@ -13,7 +13,8 @@ import { configureFor, reconfigure } from '../recommend/decision.ts';
 import type { Configuration } from '../recommend/sizing.ts';
 import { listAdvisable } from '../recommend/candidates.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
-import { competesWithPartitions, coversDelays } from '../recommend/time-partitions.ts';
+import { coversDelays } from '../recommend/contest.ts';
+import { competesWithPartitions } from '../recommend/time-partitions.ts';
 import type { RuleContext } from '../rules/rule.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 

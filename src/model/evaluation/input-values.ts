@@ -62,9 +62,10 @@ function createInputReader(name: string): InputReader {
   return read;
 }
 
+export const findInputReader = (name: string): InputReader => inputReaders.get(name) ?? createInputReader(name);
+
 /** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
-export const inputNumber = (profile: Profile, name: string): number =>
-  (inputReaders.get(name) ?? createInputReader(name))(profile);
+export const inputNumber = (profile: Profile, name: string): number => findInputReader(name)(profile);
 
 /** The values of `sheet.inputs` for a profile. */
 export const readInputs = (profile: Profile, sheet: Sheet): number[] =>

@@ -10,7 +10,7 @@ import {
   scaleCapacity,
 } from '../inputs/profile.ts';
 import { shareWindow, dedupTableWindowPath } from '../tables/shared-window.ts';
-import { findIntermediate, inputNumber, readInputs, withDerivedInputs } from './input-values.ts';
+import { findInputReader, findIntermediate, inputNumber, readInputs, withDerivedInputs } from './input-values.ts';
 import { sheetFor } from './sheet.ts';
 import { isOfSelectedDesign } from '../results/headline.ts';
 
@@ -25,6 +25,7 @@ function assign(input: VariedInput, value: number): void {
 interface Update {
   readonly name: string;
   readonly index: number;
+  readonly read: (profile: Profile) => number;
   /**
    * An intermediate number, such as the partition length, through which alone the varied inputs affect this one. This
    * input is recomputed only when that number changes.
@@ -112,7 +113,12 @@ export class Variation {
     this.#inputs = known?.sheet === sheet ? [...known.inputs] : readInputs(this.profile, sheet);
     this.#knownResults = known?.sheet === sheet ? known.results : undefined;
     this.#updates = this.changingInputs
-      .map((name) => ({ name, index: sheet.inputPositions.get(name) ?? -1, through: findIntermediate(name, paths) }))
+      .map((name) => ({
+        name,
+        read: findInputReader(name),
+        index: sheet.inputPositions.get(name) ?? -1,
+        through: findIntermediate(name, paths),
+      }))
       .filter(({ index }) => index >= 0);
   }
 
@@ -180,14 +186,14 @@ export class Variation {
     // The inputs of one table are adjacent and share their intermediate value.
     let current: Intermediate | undefined;
     let value = Number.NaN;
-    for (const { name, index, through } of updates) {
+    for (const { index, read, through } of updates) {
       if (through !== undefined) {
         if (through !== current) value = through.value(this.profile);
         current = through;
         if (Object.is(this.#lastSeen[index], value)) continue;
         this.#lastSeen[index] = value;
       }
-      this.#inputs[index] = inputNumber(this.profile, name);
+      this.#inputs[index] = read(this.profile);
     }
   }
 }

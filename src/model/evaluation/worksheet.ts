@@ -59,7 +59,7 @@ function toWorksheet(sheet: Sheet, lookups: FixedValues, read: Worksheet['read']
     read,
     listFigures: () => [
       ...Object.entries(lookups)
-        .filter(([id, { isListed }]) => isListed === true || sheet.inputs.includes(id))
+        .filter(([id, { isListed }]) => isListed === true || sheet.inputPositions.has(id))
         .map(([id, { isListed: _, ...lookup }]) => ({
           ...lookup,
           id,

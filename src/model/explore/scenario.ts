@@ -8,7 +8,7 @@ import { findDependents } from '../formula/dependencies.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignIdentity, DesignName } from '../results/named-design.ts';
 import { watchInputs } from '../inputs/watched-inputs.ts';
-import { challengers } from '../recommend/candidates.ts';
+import { listChallengers } from '../recommend/candidates.ts';
 import { chooseDesigns, type DesignChoice } from '../recommend/choice.ts';
 import { configure } from '../recommend/decision.ts';
 import { reopen } from '../recommend/restate.ts';
@@ -150,7 +150,7 @@ export function prepareScenarios(
   };
   return (...values) => {
     const unscaled = evaluate({}, values);
-    if (challengers.some(({ appliesTo }) => appliesTo(profile)) || unscaled.assumesCounts()) {
+    if (listChallengers(profile).length > 0 || unscaled.assumesCounts()) {
       // The assumed counts and the winning candidate vary with the values, so this scenario is not cached.
       const scenario = new Scenario(configure(unscaled.profile).context.profile, [], sheetOf);
       scenario.evaluate();

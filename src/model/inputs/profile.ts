@@ -187,7 +187,7 @@ export interface Profile {
   /** The bytes per inbox row of an index that a fix adds. The sizes under `inbox.measured` do not include them. */
   readonly addedBytesPerRow?: number;
   /**
-   * The id of the challenger that has won the decision, such as time partitions. Finding it takes a bill for each
+   * The name of the challenger that has won the decision, such as time partitions. Finding it takes a bill for each
    * candidate, so it is done once, and every later choice of a design for this profile follows it.
    */
   readonly challenger?: string | undefined;

@@ -2,7 +2,7 @@ import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, findKeyTable, hasTable, haveSameTables, listOwnTables, usesWindow } from '../designs/design.ts';
 import { designOf, hasDedupTable } from '../designs/index.ts';
-import { exceededSmallLimit } from '../designs/thresholds.ts';
+import { exceededSmallLimit } from '../designs/crossings.ts';
 import { isOpen } from '../inputs/profile.ts';
 import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
 import { batchInput } from '../recommend/scale.ts';

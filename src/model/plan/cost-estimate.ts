@@ -155,10 +155,12 @@ const describeSource = ({ owner, regions, dates }: PriceSource): string =>
  * inherit prices from another service with a different billing model.
  */
 function describeUnusedPrices({ service, listFigures }: Quote): readonly string[] {
+  const own = Object.entries(service.prices).filter(([, { isListPrice }]) => !isListPrice);
+  if (own.length === 0) return [];
   const used = new Set(listFigures().map(({ id }) => id));
   if (used.has('price.instance')) used.add('price.vcpu').add('price.memory');
-  return Object.entries(service.prices)
-    .filter(([name, { isListPrice }]) => !isListPrice && !used.has(`price.${name}`))
+  return own
+    .filter(([name]) => !used.has(`price.${name}`))
     .map(
       ([name]) =>
         `Your price for ${name} is not used: ${service.id} has "${service.billing}" billing, which has no such charge.`,

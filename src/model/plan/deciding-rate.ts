@@ -4,10 +4,9 @@ import { designOf } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { bisect } from '../evaluation/intervals.ts';
 import { findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
+import { isChallenger, listChallengers } from '../recommend/candidates.ts';
 import { reconfigure } from '../recommend/decision.ts';
-import { allowsPartitions, competesWithPartitions } from '../recommend/time-partitions.ts';
 import type { FlipPoint, Plan } from '../results/plan.ts';
-import { isPartitioned } from './compared-design.ts';
 import { findSizeLimit, margin } from './thresholds.ts';
 
 /** The mean rate, in msg/s, beyond which another design is recommended. */
@@ -39,9 +38,9 @@ function findSizeThreshold(profile: Profile, design: Design): DecidingRate | und
     : { rate: Number(boundary.fails.toPrecision(6)), side, design: beyond, isRough: false };
 }
 
-/** Searches outwards from the present rate for the one at which time partitions start or stop to pay. */
+/** Searches outwards from the present rate for the one at which a challenger starts or stops to pay. */
 function findBillThreshold(profile: Profile, design: Design, now: number): DecidingRate | undefined {
-  const [side, factor] = isPartitioned({ design }) ? (['below', 0.5] as const) : (['above', 2] as const);
+  const [side, factor] = isChallenger(design) ? (['below', 0.5] as const) : (['above', 2] as const);
   for (let rate = now; rate < now * reach && rate > now / reach; rate *= factor) {
     if (recommendAt(profile, rate * factor) === design) continue;
     const { fails } = bisect((each) => recommendAt(profile, each) === design, rate, rate * factor, { steps: halvings });
@@ -55,13 +54,11 @@ export function findDecidingRate(plan: Plan): DecidingRate | undefined {
   const { profile } = plan;
   const [design, now] = [designOf(plan.recommendation), quantity(profile, 'workload.throughput')];
   if (!now || findOwningLibrary(profile)) return undefined;
-  // The bill decides for partitions. On a queue, a limit on the size decides only between a unique key and an inbox.
+  // The bill decides for a challenger. On a queue, a limit on the size decides only between a unique key and an inbox.
   const bySize =
-    isPartitioned({ design }) || (isQueue(profile) && !insertsRow(plan))
-      ? undefined
-      : findSizeThreshold(profile, design);
+    isChallenger(design) || (isQueue(profile) && !insertsRow(plan)) ? undefined : findSizeThreshold(profile, design);
   if (bySize !== undefined) return bySize;
-  return allowsPartitions(profile) && competesWithPartitions(design)
+  return listChallengers(profile).some(({ competesWith }) => competesWith(design))
     ? findBillThreshold(profile, design, now)
     : undefined;
 }

@@ -20,7 +20,7 @@ import {
 } from '../designs/design.ts';
 import { designs, hasDedupTable } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
-import { exceededSmallLimit } from '../designs/thresholds.ts';
+import { exceededSmallLimit } from '../designs/crossings.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { choice, flag, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';

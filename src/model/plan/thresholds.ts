@@ -2,7 +2,7 @@ import { type Check, listNeeded, runCheck } from '../capacity/check.ts';
 import { listStoreChecks, listWorkloadChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
 import { type Crossing, type Design, type DesignContext, hasTable } from '../designs/design.ts';
-import { smallInboxCrossings } from '../designs/thresholds.ts';
+import { smallInboxCrossings } from '../designs/crossings.ts';
 import {
   contextOf,
   evaluateProfile,
@@ -19,7 +19,7 @@ import type { Configuration } from '../recommend/sizing.ts';
 import { decide } from '../recommend/ranking.ts';
 import { batchInput } from '../recommend/scale.ts';
 import { levels } from '../results/finding.ts';
-import { allowsPartitions } from '../recommend/time-partitions.ts';
+import { listChallengers } from '../recommend/candidates.ts';
 import type { FlipPoint } from '../results/plan.ts';
 import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
@@ -57,7 +57,7 @@ export function findThresholds(
     (crossing) => smallInboxCrossings.includes(crossing) || crossing.input === 'inbox.window',
   );
   const checkCrossings = listCheckCrossings(context, design);
-  const crossings = new Set<Candidate>([
+  const crossings = new Set<CheckedDesign>([
     ...sizeCrossings,
     ...checkCrossings.filter((each) => !isDelay(each)),
     ...designCrossings,
@@ -90,14 +90,14 @@ export function findSizeLimit(profile: Profile, design: Design): Boundary | unde
   return crossing && findNearestCrossing(profile, crossing, evaluation);
 }
 
-const isDelay = ({ input }: Candidate): boolean => input === 'consumer.slowTime';
+const isDelay = ({ input }: CheckedDesign): boolean => input === 'consumer.slowTime';
 
 /** A possible threshold: a crossing of two metrics, or of the demand and the capacity in a capacity check. */
-interface Candidate extends Crossing<string> {
+interface CheckedDesign extends Crossing<string> {
   readonly check?: Check;
 }
 
-function listCheckCrossings(context: DesignContext, design: Design): readonly Candidate[] {
+function listCheckCrossings(context: DesignContext, design: Design): readonly CheckedDesign[] {
   const { profile } = context;
   const commitsDedupState = hasTable(design, 'keys') || hasTable(design, 'offsets');
   const checks = [
@@ -139,7 +139,7 @@ const isSame = (one: FlipPoint, other: FlipPoint): boolean =>
 /** The two values that a crossing compares: `larger` and `smaller`, or the demand and the capacity of its check. */
 function readSides(
   profile: Profile,
-  { larger, smaller, check }: Candidate,
+  { larger, smaller, check }: CheckedDesign,
   read: FigureReader,
 ): readonly [number, number] {
   if (check === undefined) return [read(larger), read(smaller)];
@@ -147,7 +147,7 @@ function readSides(
   return [needed, available];
 }
 
-function exceeds(profile: Profile, crossing: Candidate, read: FigureReader): boolean {
+function exceeds(profile: Profile, crossing: CheckedDesign, read: FigureReader): boolean {
   const [larger, smaller] = readSides(profile, crossing, read);
   return larger > smaller * (1 + relativeTolerance);
 }
@@ -155,7 +155,7 @@ function exceeds(profile: Profile, crossing: Candidate, read: FigureReader): boo
 function thresholdOf(
   context: DesignContext,
   design: Design,
-  crossing: Candidate,
+  crossing: CheckedDesign,
   evaluation: Evaluation,
 ): FlipPoint | undefined {
   const boundary = findNearestCrossing(context.profile, crossing, evaluation);
@@ -169,7 +169,7 @@ function thresholdOf(
   // Most crossings change nothing. One choice of design shows that more cheaply than the two plans below.
   if (
     finding === undefined &&
-    !allowsPartitions(context.profile) &&
+    listChallengers(context.profile).length === 0 &&
     decide(evaluateWith(reopen(context.profile), { [input]: boundary.holds * marginFactor })) === design
   )
     return undefined;
@@ -202,7 +202,11 @@ function rateFinding({ context, evaluation, choice }: Configuration, id: string)
   return levels.indexOf((rule && judgeLevel(rule, ruleContext)) ?? 'info');
 }
 
-function findNearestCrossing(profile: Profile, crossing: Candidate, { read, vary }: Evaluation): Boundary | undefined {
+function findNearestCrossing(
+  profile: Profile,
+  crossing: CheckedDesign,
+  { read, vary }: Evaluation,
+): Boundary | undefined {
   const { input, larger, smaller } = crossing;
   const declaration = inputAt(input);
   const currentValue = read(input);

@@ -1,7 +1,7 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
 import { designs } from '../designs/index.ts';
-import { exceededSmallLimit } from '../designs/thresholds.ts';
+import { exceededSmallLimit } from '../designs/crossings.ts';
 import { findOwningLibrary, isUserEntered, type Profile } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
 import { failsAt, suitsLibrary } from './criteria.ts';

@@ -9,7 +9,7 @@ import { listDesignsNamed } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
 import { explainUnguarded } from '../designs/second-effect.ts';
-import { exceededSmallLimit } from '../designs/thresholds.ts';
+import { exceededSmallLimit } from '../designs/crossings.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { lowerFirst } from '../inputs/template.ts';
 import type { Condition } from '../results/design.ts';
@@ -22,7 +22,7 @@ import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
 import { bytesPerWriteUnit } from './thresholds.ts';
 
 /** A design with its conditions, evaluated for one profile. */
-export interface Candidate {
+export interface CheckedDesign {
   readonly design: Design;
   readonly conditions: readonly Condition[];
 }
@@ -33,9 +33,9 @@ type Explanation = Omit<Rejection, 'step'>;
 export interface Criterion {
   readonly step: Rejection['step'];
   /** 0 if there is nothing against the design; the lower penalty wins. */
-  readonly penalty: (context: DesignContext, candidate: Candidate) => number;
+  readonly penalty: (context: DesignContext, checked: CheckedDesign) => number;
   /** Why a design with a penalty lost. */
-  readonly explain: (context: DesignContext, candidate: Candidate) => Explanation;
+  readonly explain: (context: DesignContext, checked: CheckedDesign) => Explanation;
 }
 
 /** The metric that rejected a design, with the limit it was compared with. */
@@ -113,7 +113,7 @@ const residuals = ['hop2Left', 'hop1Left', 'lost'] as const;
 export const residualOf = ({ value }: DesignContext, design: Design): number =>
   residuals.reduce((sum, part) => sum + (value(designFigure(design, part)) ?? 0), 0);
 
-function explainWeakness(context: DesignContext, { design }: Candidate): Explanation {
+function explainWeakness(context: DesignContext, { design }: CheckedDesign): Explanation {
   const { profile, value } = context;
   if (guaranteeOf(context, design) === 'separate-store') {
     if (hasTable(design, 'claims')) return { reason: design.drawback(context) };
@@ -150,20 +150,20 @@ const leastToReconcile: Criterion = {
   explain: explainWeakness,
 };
 
-const exceededInStore = (context: DesignContext, { design }: Candidate) =>
+const exceededInStore = (context: DesignContext, { design }: CheckedDesign) =>
   listStoreChecks(context.profile, design).filter((check) => makesInfeasible(context, check));
 
 const fits: Criterion = {
   step: 'capacity',
   // The penalty is the worst ratio of needed to available capacity. If nothing fits, the closest design wins.
   // Otherwise, a design that was rejected at a lower load could be recommended again at a higher one.
-  penalty: (context, candidate) =>
-    exceededInStore(context, candidate).reduce((worst, check) => {
+  penalty: (context, checked) =>
+    exceededInStore(context, checked).reduce((worst, check) => {
       const { needed = 0, available = 1 } = runCheck(context, check) ?? {};
       return Math.max(worst, needed / available);
     }, 0),
-  explain: (context, candidate) => {
-    const exceeded = exceededInStore(context, candidate);
+  explain: (context, checked) => {
+    const exceeded = exceededInStore(context, checked);
     const [first] = exceeded;
     const outcome = first && runCheck(context, first);
     const [figure] = first === undefined ? [] : listNeeded(first);

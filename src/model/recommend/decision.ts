@@ -3,8 +3,9 @@
 import type { Design } from '../designs/design.ts';
 import type { Profile, Values } from '../inputs/profile.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
-import { challengers } from './candidates.ts';
+import { listChallengers } from './candidates.ts';
 import { chooseDesigns, type ChooseDesigns, recommendDesign, selectOnly } from './choice.ts';
+import { beatsLeader } from './contest.ts';
 import { reopen, restate } from './restate.ts';
 import { type Configuration, size, toDeployed } from './sizing.ts';
 
@@ -13,10 +14,10 @@ const chooseRecommended: ChooseDesigns = (context) => selectOnly(recommendDesign
 /** @param first the sized candidate that consists of the designs without a challenger */
 function rankCandidates(open: Profile, first: Configuration): Configuration {
   let leader = first;
-  for (const { id, includes, appliesTo, competesWith, beats } of challengers) {
-    if (!appliesTo(open) || competesWith?.(leader.choice.selected) === false) continue;
-    const sized = size({ ...open, challenger: id }, chooseRecommended);
-    if (includes(sized.choice.selected) && beats(toDeployed(sized), toDeployed(leader))) leader = sized;
+  for (const { name, includes, competesWith } of listChallengers(open)) {
+    if (!competesWith(leader.choice.selected)) continue;
+    const sized = size({ ...open, challenger: name }, chooseRecommended);
+    if (includes(sized.choice.selected) && beatsLeader(toDeployed(sized), toDeployed(leader))) leader = sized;
   }
   return leader;
 }

@@ -11,7 +11,7 @@ import type { Rejection } from '../results/plan.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import { chooseDesigns } from './choice.ts';
 import { configureFor } from './decision.ts';
-import { candidateOf, rankDesign, rejectionOf } from './ranking.ts';
+import { checkDesign, rankDesign, rejectionOf } from './ranking.ts';
 import { partitionInput } from './partitions.ts';
 import { batchInput, shardInput } from './scale.ts';
 
@@ -21,9 +21,6 @@ interface Deployment {
   /** Present only if one of those values differs from the plan's. */
   readonly evaluation?: Evaluation;
 }
-
-/** Caches the deployments of each plan by their set of tables. Designs with the same tables have the same load. */
-const deployments = new WeakMap<DesignContext, Map<string, Deployment>>();
 
 function searchDeployment(context: DesignContext, design: Design): Deployment {
   const own = configureFor(context.profile, design);
@@ -37,19 +34,15 @@ function searchDeployment(context: DesignContext, design: Design): Deployment {
 export function deployDesign(context: DesignContext, design: Design): Deployment {
   const keyOf = (each: Design): string => joinKeys(listStoredTables(context.profile, each));
   const key = keyOf(design);
-  if (key === '') return { context };
-  const known =
-    deployments.get(context) ?? new Map<string, Deployment>([[keyOf(chooseDesigns(context).selected), { context }]]);
-  const deployment = known.get(key) ?? searchDeployment(context, design);
-  deployments.set(context, known.set(key, deployment));
-  return deployment;
+  // Designs with the same tables have the same load.
+  return key === '' || key === keyOf(chooseDesigns(context).selected) ? { context } : searchDeployment(context, design);
 }
 
 /** Why a design is not the recommended one, with the price and the writes of each as deployed; undefined if it is. */
 export function compareDeployed(context: DesignContext, design: Design, recommended: Design): Rejection | undefined {
   if (design === recommended) return undefined;
   const deploy = (each: Design): DesignContext => deployDesign(context, each).context;
-  const rejection = rejectionOf(context, candidateOf(context, design), rankDesign(context, recommended), deploy);
+  const rejection = rejectionOf(context, checkDesign(context, design), rankDesign(context, recommended), deploy);
   if (rejection.step !== 'cost') return rejection;
   return { ...rejection, reason: fillDifferences(rejection.reason, context, deployDesign(context, design)) };
 }

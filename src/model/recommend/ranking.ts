@@ -1,17 +1,17 @@
 import { printMoney } from '../../units/money.ts';
 import { isCandidate } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, hasPartitionedInbox, oncePerDesign } from '../designs/design.ts';
+import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
-import { listAdvisable } from './candidates.ts';
-import { type Candidate, criteria, type Criterion, evidenceOf, explainCondition } from './criteria.ts';
+import { challengers, listAdvisable } from './candidates.ts';
+import type { Deployed } from './contest.ts';
+import { type CheckedDesign, criteria, type Criterion, evidenceOf, explainCondition } from './criteria.ts';
 import { estimateBill } from './price.ts';
-import { competesWithPartitions, type Deployed } from './time-partitions.ts';
 
-export const candidateOf = (context: DesignContext, design: Design): Candidate => ({
+export const checkDesign = (context: DesignContext, design: Design): CheckedDesign => ({
   design,
   conditions: design.conditions(context),
 });
@@ -22,12 +22,12 @@ export interface Ranked {
 }
 
 /** A design's penalty under each criterion, in order. */
-const penaltiesOf = (context: DesignContext, candidate: Candidate): readonly number[] =>
-  criteria.map(({ penalty }) => penalty(context, candidate));
+const penaltiesOf = (context: DesignContext, checked: CheckedDesign): readonly number[] =>
+  criteria.map(({ penalty }) => penalty(context, checked));
 
 export const rankDesign = oncePerDesign((context, design): Ranked => ({
   design,
-  penalties: penaltiesOf(context, candidateOf(context, design)),
+  penalties: penaltiesOf(context, checkDesign(context, design)),
 }));
 
 /** The best design under the first criterion that tells them apart, and the simplest among equals. */
@@ -35,9 +35,9 @@ function findBest(context: DesignContext, among: readonly Design[]): Ranked | un
   let best: Ranked | undefined;
   for (const design of among) {
     if (!isCandidate(context, design)) continue;
-    const candidate = candidateOf(context, design);
-    if (best !== undefined && !beats(context, candidate, best.penalties)) continue;
-    best = { design, penalties: penaltiesOf(context, candidate) };
+    const checked = checkDesign(context, design);
+    if (best !== undefined && !beats(context, checked, best.penalties)) continue;
+    best = { design, penalties: penaltiesOf(context, checked) };
     // No later design can beat zero penalties. Stopping early matters, because a sweep calls this for every input
     // value.
     if (best.penalties.every((penalty) => penalty === 0)) break;
@@ -45,7 +45,7 @@ function findBest(context: DesignContext, among: readonly Design[]): Ranked | un
   return best;
 }
 
-const findInsufficientWindow = ({ conditions }: Candidate): Condition | undefined =>
+const findInsufficientWindow = ({ conditions }: CheckedDesign): Condition | undefined =>
   conditions.find(({ step, holds }) => step === 'sizing' && holds === false);
 
 /**
@@ -59,27 +59,29 @@ export function decide(stated: DesignContext, among = listAdvisable(stated.profi
   return best.design;
 }
 
-function beats(context: DesignContext, candidate: Candidate, penalties: readonly number[]): boolean {
+function beats(context: DesignContext, checked: CheckedDesign, penalties: readonly number[]): boolean {
   for (const [index, { penalty }] of criteria.entries()) {
-    const [own, other = 0] = [penalty(context, candidate), penalties[index]];
+    const [own, other = 0] = [penalty(context, checked), penalties[index]];
     if (own !== other) return own < other;
   }
   return false;
 }
 
-/** The bills of a rejected design and the recommended one, if only one has partitions, so that the bills decided. */
+/** The bills of a rejected design and the recommended one, if only one is a challenger's, so that the bills decided. */
 function compareBills(
   { context, design }: Deployed,
   winner: Design,
   deploy: (design: Design) => DesignContext,
 ): string | undefined {
-  if (hasPartitionedInbox(design) === hasPartitionedInbox(winner) || ![design, winner].every(competesWithPartitions))
-    return undefined;
+  const challenger = challengers.findLast(
+    ({ includes, competesWith }) => includes(design) !== includes(winner) && [design, winner].every(competesWith),
+  );
+  if (challenger === undefined) return undefined;
   const [own = Infinity, other = Infinity] = [estimateBill(context, design), estimateBill(deploy(winner), winner)];
   if (own + other === Infinity) return undefined;
   const prices = context.profile.pricing === undefined ? ' at AWS list prices' : '';
   const bills = `the monthly bill is ${printMoney(own)}${prices}, against ${printMoney(other)}`;
-  if (hasPartitionedInbox(design)) return `Partitions are not clearly cheaper: ${bills}.`;
+  if (challenger.includes(design)) return `${challenger.name} are not clearly cheaper: ${bills}.`;
   return own > other ? `Costs more: ${bills}.` : undefined;
 }
 
@@ -89,28 +91,28 @@ function compareBills(
  */
 export function rejectionOf(
   context: DesignContext,
-  candidate: Candidate,
+  checked: CheckedDesign,
   winner: Ranked,
   deploy: (design: Design) => DesignContext = () => context,
 ): Rejection {
-  const { design } = candidate;
+  const { design } = checked;
   const findLost = (at: DesignContext, isCost: boolean): Criterion | undefined =>
     criteria.find(
       ({ step, penalty }, index) =>
-        (step === 'cost') === isCost && penalty(at, candidate) > (winner.penalties[index] ?? 0),
+        (step === 'cost') === isCost && penalty(at, checked) > (winner.penalties[index] ?? 0),
     );
   const lost = findLost(context, false);
-  if (lost !== undefined) return { step: lost.step, ...lost.explain(context, candidate) };
+  if (lost !== undefined) return { step: lost.step, ...lost.explain(context, checked) };
   // A short window does not affect the ranking, because it can be lengthened. It is still reported as the reason,
   // because the design misses duplicates as configured.
-  const tooShort = findInsufficientWindow(candidate);
+  const tooShort = findInsufficientWindow(checked);
   if (tooShort !== undefined) return { step: 'correct', ...explainCondition(context, tooShort) };
   const objection = design.objection?.(context.profile);
   if (objection !== undefined) return { step: 'cost', reason: objection };
   const own = deploy(design);
   const byBill = compareBills({ context: own, design }, winner.design, deploy);
   if (byBill !== undefined) return { step: 'cost', reason: byBill };
-  const excess = findLost(own, true)?.explain(own, candidate);
+  const excess = findLost(own, true)?.explain(own, checked);
   return {
     step: 'cost',
     ...(excess ?? { reason: design.drawback(own), ...evidenceOf(own, designFigure(design, 'bytes')) }),

@@ -10,14 +10,14 @@ import { storeName } from '../stores/index.ts';
 import { findWindowInput, isCleanupUnknown } from '../tables/measured-window.ts';
 import { findPlainInbox, isInboxEnough } from './alternative.ts';
 import type { StatedDesign } from './choice.ts';
-import { candidateOf, rankDesign, rejectionOf } from './ranking.ts';
+import { checkDesign, rankDesign, rejectionOf } from './ranking.ts';
 import { compareDeployed } from './deployment.ts';
 
 /** Why a design is not the recommended one; undefined if it is. To report a cost, use `compareDeployed`. */
 export const compareWith = (context: DesignContext, design: Design, recommended: Design): Rejection | undefined =>
   design === recommended
     ? undefined
-    : rejectionOf(context, candidateOf(context, design), rankDesign(context, recommended));
+    : rejectionOf(context, checkDesign(context, design), rankDesign(context, recommended));
 
 /**
  * Returns an "only if" clause on the key of the user's table, if its definition does not prove that it detects

@@ -14,7 +14,7 @@ import { countShards } from '../tables/load-settings.ts';
 import { chooseDesigns } from './choice.ts';
 import { clearlyBelow } from './clear-saving.ts';
 import { recountPartitions } from './partitions.ts';
-import { batchFactors, bytesPerWriteUnit, manyCommits, mostShards } from './thresholds.ts';
+import { batchFactors, bytesPerWriteUnit, leastRateToBatch, mostShards } from './thresholds.ts';
 
 export const batchInput = 'inbox.messagesPerTransaction';
 export const shardInput = 'provision.shards';
@@ -134,7 +134,7 @@ function relieve(tryScale: TryScale, start: Trial): Trial {
 }
 
 export const isBusy = ({ value }: Pick<DesignContext, 'value'>): boolean =>
-  (value('traffic.peakPerSecond') ?? 0) > manyCommits;
+  (value('traffic.peakPerSecond') ?? 0) > leastRateToBatch;
 
 /**
  * The clear disadvantage of not batching, as a clause such as `needs much more CPU`. Only amounts that are proportional

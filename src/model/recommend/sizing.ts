@@ -7,10 +7,11 @@ import { isOpen, type Profile, type Values, withValues } from '../inputs/profile
 import { statesPartitions } from '../tables/inbox.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
 import type { ChooseDesigns, DesignChoice } from './choice.ts';
+import type { Deployed } from './contest.ts';
 import { assumesPartitions, countPartitions, partitionInput, recountPartitions } from './partitions.ts';
 import { growCounts } from './preset-counts.ts';
 import { chooseScale, type Scale } from './scale.ts';
-import { chooseInterval, type Deployed } from './time-partitions.ts';
+import { chooseInterval } from './time-partitions.ts';
 
 /**
  * An evaluated profile that includes the planner's choices. All later steps of planning read this one configuration.

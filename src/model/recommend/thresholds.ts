@@ -1,4 +1,4 @@
-// Every number at which the decision changes. This file imports nothing, so inputs and formulas can read it too.
+// The limits and margins of the decision. This file imports nothing, so inputs and formulas can read it too.
 
 /** The defaults of `inbox.small.*`. Within both, a plain inbox is preferred to designs with more parts. */
 export const smallInbox = { bytes: '100 GB', insertRate: '1000/s' } as const;
@@ -21,8 +21,8 @@ export const leastSavings = { bill: 100, iops: 500, vcpus: 2, writes: 500, ram: 
 /** On demand, DynamoDB bills about as much for this storage as for one write unit per second. */
 export const bytesPerWriteUnit = 7e9;
 
-/** Below this peak rate, in msg/s, a commit per message is cheap enough to keep the handler simple. */
-export const manyCommits = 5000;
+/** Above this peak rate, in msg/s, a batch is chosen for its savings alone. Below it, a simple handler is worth more. */
+export const leastRateToBatch = 5000;
 
 /** The batch sizes to try, as multiples of the usual batch of the source. */
 export const batchFactors = [1, 2, 4, 10] as const;

@@ -13,8 +13,8 @@ import { dropsByKey } from '../designs/index.ts';
 import { choice, type Profile } from '../inputs/profile.ts';
 import { designParts } from '../results/design.ts';
 import type { DesignVerdict, Rejection } from '../results/plan.ts';
-import { type Candidate, describeUnmet, residualOf } from './criteria.ts';
-import { candidateOf } from './ranking.ts';
+import { type CheckedDesign, describeUnmet, residualOf } from './criteria.ts';
+import { checkDesign } from './ranking.ts';
 import { guaranteeHandler } from './guarantee.ts';
 import { compareWith } from './review.ts';
 
@@ -27,7 +27,7 @@ export function judgeDesigns(
 ): readonly DesignVerdict[] {
   return designs
     .map((design) => {
-      const candidate = candidateOf(context, design);
+      const candidate = checkDesign(context, design);
       const baseRejection = reject(context, design, recommended);
       const rejection = baseRejection && appendUnmetConditions(candidate, baseRejection);
       return { candidate, rejection, key: sortKey(context, candidate, rejection) };
@@ -37,7 +37,7 @@ export function judgeDesigns(
 }
 
 /** Appends a design's unmet conditions to the reason for its rejection, unless a condition already is that reason. */
-function appendUnmetConditions({ conditions }: Candidate, rejection: Rejection): Rejection {
+function appendUnmetConditions({ conditions }: CheckedDesign, rejection: Rejection): Rejection {
   if (rejection.condition !== undefined) return rejection;
   const unmet = conditions.filter(({ holds }) => holds === false);
   return unmet.length === 0 ? rejection : { ...rejection, reason: `${rejection.reason} ${describeUnmet(unmet)}` };
@@ -45,7 +45,7 @@ function appendUnmetConditions({ conditions }: Candidate, rejection: Rejection):
 
 function verdictOf(
   context: DesignContext,
-  { design, conditions }: Candidate,
+  { design, conditions }: CheckedDesign,
   rejection: Rejection | undefined,
 ): DesignVerdict {
   const { key, parts, name } = design;
@@ -86,7 +86,7 @@ const lastStepFirst: readonly Rejection['step'][] = ['cost', 'capacity', 'correc
  */
 function sortKey(
   context: DesignContext,
-  { design, conditions }: Candidate,
+  { design, conditions }: CheckedDesign,
   rejection: Rejection | undefined,
 ): readonly number[] {
   if (rejection === undefined) return [0];

@@ -11,7 +11,7 @@ import { dropsByKey } from '../designs/index.ts';
 import { commitsInOrder, staysOnOneLog } from '../designs/log-conditions.ts';
 import { lacksKeyRetention } from '../designs/provider-key.ts';
 import { explainUnguarded } from '../designs/second-effect.ts';
-import { longestHorizons } from '../designs/thresholds.ts';
+import { longestHorizons } from '../designs/crossings.ts';
 import { type QuantityPath } from '../inputs/index.ts';
 import { choice, readOptionalChoice, flag, isStated, isUserEntered, quantity } from '../inputs/profile.ts';
 import { describeUnmet } from '../recommend/criteria.ts';

@@ -138,7 +138,13 @@ export function declareTable(table: TableSpec, store: Store, basis: SizeBasis): 
 function collectMetrics(table: TableSpec, store: Store, basis: SizeBasis): TableMetrics {
   const formulas = listTableFormulas(table, store, basis);
   const declared = new Map<string, ScopedDeclaration>();
-  const scope = (name: string): string => resolveName(table, name);
+  // Many formulas read the same names, and compiling a sheet asks for each again.
+  const ids = new Map<string, string>();
+  const scope = (name: string): string => {
+    const id = ids.get(name) ?? resolveName(table, name);
+    ids.set(name, id);
+    return id;
+  };
   const declare = (name: string): void => {
     const formula = formulas[name];
     if (formula === undefined || name.slice(prefix.length) in table.bindings || declared.has(scope(name))) return;
