@@ -1,3 +1,4 @@
+import { keepRecent } from './keep-recent.ts';
 import { parseQuantity } from './parse.ts';
 import { joinQuantityParts, type PrintedQuantity, printInParts, printShortest } from './print.ts';
 import type { Unit } from './unit.ts';
@@ -5,12 +6,16 @@ import type { Unit } from './unit.ts';
 const MIN_DIGITS = 6;
 const MAX_DIGITS = 17;
 
+/** The searches of a plan set the same few values again and again, and each text is parsed to check it. */
+const keepText = keepRecent<string>();
+
 /**
  * Prints a value so that `parseQuantity` returns exactly the same number, for every value that it accepts. Uses the
  * format of `printQuantity`, with more digits if needed. Falls back to the unscaled unit, such as seconds or bytes, if
  * extra digits make the text longer than that or never make it exact.
  */
-export const printExact = (value: number, unit: Unit): string => joinQuantityParts(printExactParts(value, unit));
+export const printExact = (value: number, unit: Unit): string =>
+  keepText(`${value} ${unit}`, () => joinQuantityParts(printExactParts(value, unit)));
 
 function printExactParts(value: number, unit: Unit): PrintedQuantity {
   const unscaledParts = printShortest(value, unit);

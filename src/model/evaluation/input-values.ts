@@ -16,8 +16,13 @@ export function listInputsBehind(figures: readonly SheetFigure[], ids: readonly 
 const derivedNames = [...derivedInputs.keys()];
 const sources = [...derivedInputs.values()].map(({ from }): readonly string[] => from);
 
-const listReaders = (path: string): readonly string[] =>
-  derivedNames.filter((_name, index) => sources[index]?.includes(path));
+const readers = new Map<string, readonly string[]>();
+
+function listReaders(path: string): readonly string[] {
+  const names = readers.get(path) ?? derivedNames.filter((_name, index) => sources[index]?.includes(path));
+  readers.set(path, names);
+  return names;
+}
 
 /** These profile keys and every input derived from them. */
 export function withDerivedInputs(paths: readonly string[]): readonly string[] {

@@ -38,15 +38,17 @@ export function sampleProfile(
     chooseSheet(profile),
   );
   const judged = Math.min(samples, mostJudged);
-  const evaluate = scenario.evaluatorOf(scenario.reached().map(([id]) => id));
   const wanted = scenario.reached().filter(([id]) => isWanted(id));
+  const evaluateAll = scenario.evaluatorOf(scenario.reached().map(([id]) => id));
+  const evaluateWanted = scenario.evaluatorOf(wanted.map(([id]) => id));
   const positions = Int32Array.from(wanted, ([, position]) => position);
   const columns = wanted.map(() => new Float64Array(samples));
   const record = createRecorder(scenario.numbers, positions, columns, samples);
   const designs = new Map<string, Counted<DesignIdentity>>();
   const findings = new Map<string, Counted<ScenarioFinding>>();
   eachSample(scenario, draws, { samples, seed }, (sample) => {
-    evaluate();
+    // The choice of a design and the rules can read any metric.
+    (sample < judged ? evaluateAll : evaluateWanted)();
     record(sample);
     if (sample >= judged) return;
     const answer = scenario.answer();

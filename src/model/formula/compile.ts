@@ -4,7 +4,6 @@
 import { formulas } from '../../generated/formulas.ts';
 import type { FigureDeclaration, ScopedDeclaration } from './figure.ts';
 import type { Formula } from './formula.ts';
-import { inOrder } from './dependencies.ts';
 import { listReads, splitExpression } from './shape.ts';
 
 export interface SheetFigure extends FigureDeclaration {
@@ -54,6 +53,10 @@ interface LinkedFormula extends Formula {
   readonly at: readonly number[];
 }
 
+interface Linked extends Pick<Sheet, 'figures' | 'positions' | 'inputPositions'> {
+  readonly linked: readonly LinkedFormula[];
+}
+
 function findFormula({ expression }: FigureDeclaration): Formula {
   const code = formulas[splitExpression(expression).key];
   if (code !== undefined) return code;
@@ -66,6 +69,63 @@ function findFormula({ expression }: FigureDeclaration): Formula {
 const printExpression = ({ expression, scope }: ScopedDeclaration): string =>
   scope === undefined ? expression : expression.replaceAll(/\btable\.[\w.]+/g, scope);
 
+/** Visits the declarations depth first, so that each comes after those that it reads. */
+function link(declarations: ReadonlyMap<string, ScopedDeclaration>, isInput: (path: string) => boolean): Linked {
+  const figures: SheetFigure[] = [];
+  const linked: LinkedFormula[] = [];
+  const positions = new Map<string, number>();
+  const inputPositions = new Map<string, number>();
+  const open: string[] = [];
+
+  function placeInput(name: string): number {
+    if (!inputPositions.has(name)) {
+      if (!isInput(name)) throw new Error(`${open.at(-1)} reads ${name}, which is neither a figure nor an input`);
+      inputPositions.set(name, inputPositions.size);
+    }
+    return declarations.size + (inputPositions.get(name) ?? 0);
+  }
+
+  function place(id: string): number {
+    const known = positions.get(id);
+    if (known !== undefined) return known;
+    const declaration = declarations.get(id);
+    if (declaration === undefined) return placeInput(id);
+    if (open.includes(id)) throw new Error(`${id} reads itself through ${open.at(-1)}`);
+    const names = listReads(declaration);
+    open.push(id);
+    const at = names.map(place);
+    open.pop();
+    const { compute, isAbsent } = findFormula(declaration);
+    linked.push({ slot: figures.length, at, compute, isAbsent });
+    positions.set(id, figures.length);
+    return figures.push(toFigure(id, declaration, addStepReads(names, at, figures))) - 1;
+  }
+
+  declarations.forEach((_declaration, id) => place(id));
+  return { figures, linked, positions, inputPositions };
+}
+
+const isFirst = (name: string, index: number, names: readonly string[]): boolean => names.indexOf(name) === index;
+
+/** A metric reads the same names however its formula is divided into steps. Each name is listed once. */
+function addStepReads(
+  names: readonly string[],
+  at: readonly number[],
+  figures: readonly SheetFigure[],
+): readonly string[] {
+  let all = names;
+  for (let index = at.length - 1; index >= 0; index--) {
+    const figure = figures[at[index] ?? 0];
+    if (figure?.isStep) all = all.toSpliced(index + 1, 0, ...figure.reads);
+  }
+  return all.every(isFirst) ? all : all.filter(isFirst);
+}
+
+function toFigure(id: string, declaration: ScopedDeclaration, reads: readonly string[]): SheetFigure {
+  const { label, unit, note, source, isStep } = declaration;
+  return { id, label, unit, expression: printExpression(declaration), note, source, isStep, reads };
+}
+
 /**
  * Orders declarations by dependency and links them to their generated formulas.
  * @throws Error if a name is unknown, a dependency is circular or a formula was not generated.
@@ -74,56 +134,13 @@ export function compileSheet(
   declarations: ReadonlyMap<string, ScopedDeclaration>,
   isInput: (path: string) => boolean,
 ): Sheet {
-  const reads = new Map<string, readonly string[]>();
-  declarations.forEach((declaration, id) => reads.set(id, listReads(declaration)));
-  const ids = inOrder(reads, isInput);
-  const positions = new Map<string, number>();
-  ids.forEach((id, index) => positions.set(id, index));
-  const inputPositions = new Map<string, number>();
+  const { figures, linked, positions, inputPositions } = link(declarations, isInput);
   const slotOf = (name: string): number => {
     const input = inputPositions.get(name);
-    return input === undefined ? (positions.get(name) ?? -1) : ids.length + input;
+    return input === undefined ? (positions.get(name) ?? -1) : figures.length + input;
   };
-  const link = (name: string): number => {
-    const slot = slotOf(name);
-    if (slot >= 0) return slot;
-    inputPositions.set(name, inputPositions.size);
-    return slotOf(name);
-  };
-  const figures: SheetFigure[] = [];
-  const linked: LinkedFormula[] = [];
-  const isSlotOfStep = (slot: number): boolean => slot < figures.length && figures[slot]?.isStep === true;
-  // A metric reads the same names however its formula is divided into steps.
-  const addStepReads = (names: readonly string[]): readonly string[] => {
-    const all = new Set<string>();
-    for (const name of names) {
-      all.add(name);
-      if (isSlotOfStep(slotOf(name))) figures[slotOf(name)]?.reads.forEach((read) => all.add(read));
-    }
-    return [...all];
-  };
-  ids.forEach((id, slot) => {
-    const declaration = declarations.get(id);
-    if (declaration === undefined) return;
-    const names = reads.get(id) ?? [];
-    const at = names.map(link);
-    const { label, unit, note, source, isStep } = declaration;
-    figures.push({
-      id,
-      label,
-      unit,
-      expression: printExpression(declaration),
-      note,
-      source,
-      isStep,
-      // Only a scope can give two names the same id.
-      reads: at.some(isSlotOfStep) ? addStepReads(names) : declaration.scope ? [...new Set(names)] : names,
-    });
-    const { compute, isAbsent } = findFormula(declaration);
-    linked.push({ slot, at, compute, isAbsent });
-  });
   const inputs = [...inputPositions.keys()];
-  const values = new Float64Array(ids.length + inputs.length);
+  const values = new Float64Array(figures.length + inputs.length);
   return {
     inputs,
     inputPositions,
@@ -138,13 +155,13 @@ export function compileSheet(
       // The loop also visits the slots that it adds.
       for (const slot of needed) {
         const formula = linked[slot];
-        if (formula === undefined || absent.has(slot) || !changing.has(ids[slot] ?? '')) continue;
+        if (formula === undefined || absent.has(slot) || !changing.has(figures[slot]?.id ?? '')) continue;
         computed.push(formula);
         for (const read of formula.at) needed.add(read);
       }
       for (const { slot } of computed) needed.delete(slot);
       computed.sort((one, other) => one.slot - other.slot);
-      return createEvaluator(values, ids.length, [...needed], computed);
+      return createEvaluator(values, figures.length, [...needed], computed);
     },
   };
 }

@@ -1,30 +1,5 @@
 import type { Figure } from './figure.ts';
 
-/**
- * Sorts metric ids topologically. `reads` maps each id to the metrics and inputs that its formula uses. Throws for an
- * unknown name or a cycle.
- */
-export function inOrder(reads: ReadonlyMap<string, readonly string[]>, isInput: (path: string) => boolean): string[] {
-  const order: string[] = [];
-  const state = new Map<string, 'open' | 'done'>();
-  const visit = (id: string, from: string): void => {
-    if (state.get(id) === 'done') return;
-    const names = reads.get(id);
-    if (names === undefined) {
-      if (!isInput(id)) throw new Error(`${from} reads ${id}, which is neither a figure nor an input`);
-      state.set(id, 'done');
-      return;
-    }
-    if (state.get(id) === 'open') throw new Error(`${id} reads itself through ${from}`);
-    state.set(id, 'open');
-    names.forEach((name) => visit(name, id));
-    state.set(id, 'done');
-    order.push(id);
-  };
-  for (const id of reads.keys()) visit(id, id);
-  return order;
-}
-
 type Node = Pick<Figure, 'id' | 'reads'>;
 
 /**

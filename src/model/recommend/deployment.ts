@@ -22,6 +22,9 @@ interface Deployment {
   readonly evaluation?: Evaluation;
 }
 
+/** Caches the deployments of each plan by their set of tables. Designs with the same tables have the same load. */
+const deployments = new WeakMap<DesignContext, Map<string, Deployment>>();
+
 function searchDeployment(context: DesignContext, design: Design): Deployment {
   const own = configureFor(context.profile, design);
   const isSame = ([batchInput, shardInput, partitionInput, intervalInput] as const).every(
@@ -34,8 +37,12 @@ function searchDeployment(context: DesignContext, design: Design): Deployment {
 export function deployDesign(context: DesignContext, design: Design): Deployment {
   const keyOf = (each: Design): string => joinKeys(listStoredTables(context.profile, each));
   const key = keyOf(design);
-  // Designs with the same tables have the same load.
-  return key === '' || key === keyOf(chooseDesigns(context).selected) ? { context } : searchDeployment(context, design);
+  if (key === '') return { context };
+  const known =
+    deployments.get(context) ?? new Map<string, Deployment>([[keyOf(chooseDesigns(context).selected), { context }]]);
+  const deployment = known.get(key) ?? searchDeployment(context, design);
+  deployments.set(context, known.set(key, deployment));
+  return deployment;
 }
 
 /** Why a design is not the recommended one, with the price and the writes of each as deployed; undefined if it is. */
