@@ -102,10 +102,14 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const { profile } = configuration.context;
   const unknownCauses = findUnknownCauses(profile, evaluation);
   const all = new Map<string, Figure>();
+  const stepValues = new Map<string, number>();
   const unbounded: string[] = [];
   evaluation.figures.forEach((declaration, position) => {
     const value = evaluation.results[position] ?? Number.NaN;
-    if (declaration.isStep) return;
+    if (declaration.isStep) {
+      if (Number.isFinite(value)) stepValues.set(declaration.id, value);
+      return;
+    }
     if (value === Infinity && declaration.id.startsWith('duplicates.')) unbounded.push(declaration.id);
     if (!Number.isFinite(value)) return;
     const { id, label, unit, expression, note, source, reads } = declaration;
@@ -119,7 +123,12 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const horizons = isProducer
     ? []
     : withAssumptions(judgeHorizons(evaluation.read, unprotectedBy(profile)), profile, evaluation);
-  const context: DesignContext = { profile, value: (id) => all.get(id)?.value, assumed: assumedBy(horizons) };
+  const context: DesignContext = {
+    profile,
+    // Steps are not listed in `figures`, but the formulas of the load read them.
+    value: (id) => all.get(id)?.value ?? stepValues.get(id),
+    assumed: assumedBy(horizons),
+  };
   const window = isProducer ? undefined : inboxWindowLimit(evaluation.read);
   const { recommended, selected } = choice;
   const missing = listMissingInputs(

@@ -239,3 +239,15 @@ describe('an existing database', () => {
     expect([isReported({ 'provision.existing.utilization': '40%' }), isReported(database)]).toEqual([true, false]);
   });
 });
+
+// The load of a table is declared again for each machine, and those formulas read steps of the table's own.
+describe.each(['postgres', 'mysql'])('the load of an outbox in %s', (system) => {
+  test.each<[string, Given]>([
+    ['a consumer', { 'effect.system': system, 'effect.kind': '[append, external-call]' }],
+    ['a producer', { 'effect.kind': 'none', 'outbox.store': system, 'outbox.rowRetention': '1 d' }],
+  ])('of %s has CPU and page writes', (_, given) => {
+    const { figures } = planWith(given);
+    expect(figures.get('provision.addedVcpus')?.value).toBeGreaterThan(0);
+    expect(figures.get('provision.table.pageWritesPerSecond')?.value).toBeGreaterThan(0);
+  });
+});
