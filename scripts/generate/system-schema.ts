@@ -1,8 +1,8 @@
 import * as v from 'valibot';
+import { designIds } from '../../src/model/inputs/design.ts';
 import { inputAt, type InputPath } from '../../src/model/inputs/index.ts';
 import {
   type DefaultValue,
-  designIds,
   guessedInputs,
   roles,
   type SystemRequirement,

@@ -83,8 +83,6 @@ const restrictions = [
 function matchImport(directory, target) {
   const path = posix.relative(directory, target);
   const escaped = (path.startsWith('..') ? path : `./${path}`).replaceAll('.', '\\.');
-  // The thresholds of the decision import nothing, and some are defaults of inputs or constants of formulas.
-  if (target === 'model/recommend') return `^${escaped}/(?!thresholds\\.ts$)`;
   return target === 'model' ? `^${escaped}/[^/]+$` : `^${escaped}/`;
 }
 

@@ -87,8 +87,6 @@ export {
   type Cost,
   type DedupWindow,
   describeEvidence,
-  type DesignId,
-  designIds,
   type Fact,
   type Grade,
   type HopCoverage,
@@ -102,7 +100,6 @@ export {
   type NativeSetting,
   type Role,
   roles,
-  guessedInputs,
   hasTrait,
   isAssumption,
   systemTraits,
@@ -123,6 +120,7 @@ export {
 } from './schema/layout.ts';
 export { columnDefaults, indexKinds, isUnique, valuePatterns } from './schema/shape.ts';
 export { isVariable, parseSqlType, sqlTypeNames } from './schema/sql-types.ts';
+export type { DesignId } from './inputs/design.ts';
 export { isInputPath } from './inputs/ids.ts';
 export { copyProfile } from './inputs/memoize.ts';
 export { listMeanings, simplifyName, systemNames } from './inputs/names.ts';

@@ -28,7 +28,9 @@ const otherName = new RegExp(`(?<![.\\w-])(?:${others.join('|')})(?![\\w-])`, 'g
 
 test('the input design takes exactly the names of the declared designs', () => {
   expect(new Set(designNames)).toEqual(new Set(allDesigns.flatMap(({ id, choices = [id] }) => choices)));
-  expect(new Set(design.design.choices)).toEqual(new Set(allDesigns.flatMap(({ id, choices = [] }) => [id, ...choices])));
+  expect(new Set(design.design.choices)).toEqual(
+    new Set(allDesigns.flatMap(({ id, choices = [] }) => [id, ...choices])),
+  );
 });
 
 test.each([

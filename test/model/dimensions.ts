@@ -59,7 +59,7 @@ function ofConditions(toFactor: (condition: Quantity) => number): (...values: re
   return (...values) => {
     const factor = values.slice(0, -1).reduce((product: number, each) => product * toFactor(each), 1);
     const value = values.at(-1) ?? Number.NaN;
-    return isAmount(value) ? math.multiply(value, factor) : Number(value) * factor;
+    return isAmount(value) ? math.multiply(value, factor) : value * factor;
   };
 }
 

@@ -27,7 +27,7 @@ it('the button under "Decide" and its link give the design and the size that the
     const { profile } = planned;
     const linked = fromFragment(toFragment({ changes }, profile), profile);
     const again = linked && replan({ profile, sampling: undefined, markdown: undefined }, linked);
-    const { name, figures } = (again?.ok && compareDesigns(again.plan).advised) || {};
+    const { name, figures } = (again?.ok && compareDesigns(again.plan).toBuild) || {};
     expect([name, figures?.size?.value], printFlags(values)).toEqual([
       question.outcome.name,
       question.outcome.figures.size?.value,

@@ -14,7 +14,8 @@ import {
   quantity,
   type ResolvedInput,
 } from '../inputs/profile.ts';
-import { type DesignId, hasTrait, type Role } from '../inputs/system.ts';
+import type { DesignId } from '../inputs/design.ts';
+import { hasTrait, type Role } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { findStore, keysAreSeparate, storeOf } from '../stores/index.ts';
 import { hasFixedEviction, isReplaced } from '../stores/product.ts';

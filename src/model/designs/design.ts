@@ -4,7 +4,7 @@ import { usesOutbox } from '../delivery/relay.ts';
 import type { Lookup } from '../inputs/ids.ts';
 import type { InputPath } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
-import type { DesignId } from '../inputs/system.ts';
+import type { DesignId } from '../inputs/design.ts';
 import type { Condition, DesignPart } from '../results/design.ts';
 import type { Guarantee } from '../results/protection.ts';
 import { keysAreSeparate, storeOf } from '../stores/index.ts';

@@ -1,3 +1,4 @@
+// oxlint-disable-next-line no-restricted-imports -- The thresholds import nothing, so this makes no cycle.
 import { smallUniqueKey } from '../recommend/thresholds.ts';
 import { innodbConstants } from './innodb-constants.ts';
 import { loadConstants } from './load-constants.ts';

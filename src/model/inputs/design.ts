@@ -1,6 +1,22 @@
+// oxlint-disable-next-line no-restricted-imports -- The thresholds import nothing, so this makes no cycle.
 import { smallInbox } from '../recommend/thresholds.ts';
 import type { InputDeclaration } from './input.ts';
-import { designIds } from './system.ts';
+
+/** The families of designs, as JSON documents name them. */
+export const designIds = [
+  'at-most-once',
+  'at-least-once',
+  'broker-dedup',
+  'idempotent-producer',
+  'broker-transactions',
+  'keyed-inbox',
+  'stored-position',
+  'external-idempotency-key',
+  'claim',
+  'natural-idempotence',
+] as const;
+
+export type DesignId = (typeof designIds)[number];
 
 /** The names by which plans and documents call the designs. */
 export const designNames = [

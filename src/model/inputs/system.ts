@@ -1,3 +1,4 @@
+import type { DesignId } from './design.ts';
 import type { InputPath } from './index.ts';
 import type { Applicability } from './input.ts';
 /**
@@ -367,22 +368,6 @@ export function describeEvidence({ grade, source }: Pick<Fact, 'grade' | 'source
   if (grade === 'memory') return 'unverified';
   return `${grade === 'derived' ? 'assumption' : grade}: ${source}`;
 }
-
-/** The families of designs, as JSON documents name them. */
-export const designIds = [
-  'at-most-once',
-  'at-least-once',
-  'broker-dedup',
-  'idempotent-producer',
-  'broker-transactions',
-  'keyed-inbox',
-  'stored-position',
-  'external-idempotency-key',
-  'claim',
-  'natural-idempotence',
-] as const;
-
-export type DesignId = (typeof designIds)[number];
 
 /**
  * The ids of the facts that rules and reports quote. The HTML page embeds only these, and the facts that a default cites.

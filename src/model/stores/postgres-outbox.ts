@@ -48,8 +48,7 @@ export const postgresOutbox = cite(sections.outbox, {
   ...refineFormula(
     checkpointFigures,
     'table.postgres.revisitedPages',
-    (usual) =>
-      `table.deletesAtOnce ? capped(vacuumNaptime / 2 / table.checkpointInterval) * ${appended} : ${usual}`,
+    (usual) => `table.deletesAtOnce ? capped(vacuumNaptime / 2 / table.checkpointInterval) * ${appended} : ${usual}`,
     'A row that is deleted on publishing is logged again only if a checkpoint comes before its vacuum.',
   ),
   'table.postgres.markWal': step(

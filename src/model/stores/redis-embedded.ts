@@ -75,8 +75,7 @@ export const embeddedBytes = cite(source, {
   'table.redis.loadFactor': {
     label: 'keys per hash table bucket',
     unit: '1',
-    expression:
-      'table.sizedRows / oneRow / powerOfTwoAbove(table.sizedRows / oneRow / (redis.usesBuckets ? 7 : 1))',
+    expression: 'table.sizedRows / oneRow / powerOfTwoAbove(table.sizedRows / oneRow / (redis.usesBuckets ? 7 : 1))',
     note: 'A table doubles at one key per bucket, or at seven in Valkey 8.1+.',
   },
   'table.redis.chainedTableBytes': {

@@ -20,7 +20,8 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^memory\.(?:missedShare|replayWithin)$/,
-    change: /→ (?:window\.required > )?longest\(window\.withoutExpiry, when\(memory\.expiresKeys, window\.configured\)\)$/,
+    change:
+      /→ (?:window\.required > )?longest\(window\.withoutExpiry, when\(memory\.expiresKeys, window\.configured\)\)$/,
     because: 'keys that never expire already outlast every bounded delay',
   },
   {
@@ -170,7 +171,8 @@ export const commonEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^commit\.(?:fetched|ofUsualFetch)$/,
-    change: /^(?<before>ifGiven\(.*)commit\.fetch(?<after>, shortest.+) → \k<before>commit\.of(?:Backlog|UsualFetch)\k<after>$/,
+    change:
+      /^(?<before>ifGiven\(.*)commit\.fetch(?<after>, shortest.+) → \k<before>commit\.of(?:Backlog|UsualFetch)\k<after>$/,
     because: 'half of a fetch is given where the fetch is',
   },
   {
@@ -272,8 +274,24 @@ export const commonEquivalences: readonly Equivalence[] = [
     change: /^unless\(.+, duplicates\.hop2\) → unless\(.+, design\.keyedInbox\.hop2Left\)$/,
     because: 'an inbox with the same window misses them under the same condition',
   },
-  { figures: /^(?:escape\.|uniqueKey\.limit$)/, change: /^either(?<flag>\(ifGiven\([\w.]+, 1\), 0\)) → (?:total|longest)\k<flag>$/, because: 'the first value is 1 or absent' },
-  { figures: /^design\..*\.hop[12]Left$/, change: /^longest(?<delay>\([\w.]+, noTime\)) <= .+ → total\k<delay> <= /, because: 'a duration is never negative' },
-  { figures: /^design\..*\.hop[12]Left$/, change: /^(?<delays>longest\(.+, )noTime\) <= (?<window>[\w.]+) → \k<delays>\k<window>\) <= \k<window>$/, because: 'a delay is within a window exactly when the longer of the two is' },
-  { figures: /^uniqueKey\.limit$/, change: /→ ifGiven\(source\.partitions, 2\)$/, because: 'a negative size is never the largest' },
+  {
+    figures: /^(?:escape\.|uniqueKey\.limit$)/,
+    change: /^either(?<flag>\(ifGiven\([\w.]+, 1\), 0\)) → (?:total|longest)\k<flag>$/,
+    because: 'the first value is 1 or absent',
+  },
+  {
+    figures: /^design\..*\.hop[12]Left$/,
+    change: /^longest(?<delay>\([\w.]+, noTime\)) <= .+ → total\k<delay> <= /,
+    because: 'a duration is never negative',
+  },
+  {
+    figures: /^design\..*\.hop[12]Left$/,
+    change: /^(?<delays>longest\(.+, )noTime\) <= (?<window>[\w.]+) → \k<delays>\k<window>\) <= \k<window>$/,
+    because: 'a delay is within a window exactly when the longer of the two is',
+  },
+  {
+    figures: /^uniqueKey\.limit$/,
+    change: /→ ifGiven\(source\.partitions, 2\)$/,
+    because: 'a negative size is never the largest',
+  },
 ];

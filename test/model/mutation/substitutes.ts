@@ -17,7 +17,8 @@ export function indexNames(
     meanings.set(name, meaning);
     units.set(name, unit);
   };
-  for (const [name, { value, unit }] of Object.entries(constants)) if (name !== 'absent') add(name, unit, String(value));
+  for (const [name, { value, unit }] of Object.entries(constants))
+    if (name !== 'absent') add(name, unit, String(value));
   for (const name of inputs) add(name, unitOfInput(name), name);
   for (const { id, unit, expression, reads } of figures) {
     add(
