@@ -9,19 +9,27 @@ export function generateFormulas(): string {
   const expressions = new Set(listFormulas().map(({ expression }) => expression));
   const keys = new Map([...expressions].map(splitExpression).map(({ shape, key }) => [shape, key]));
   if (new Set(keys.values()).size < keys.size) throw new Error('Two formulas have the same hash.');
-  const entries = [...new Set([...expressions].map(generateEntry))].join('\n');
+  // Most formulas share their test of absence with others, and the page has to carry each function.
+  const tests: string[] = [];
+  const nameTest = (test: string): string =>
+    `absence${tests.includes(test) ? tests.indexOf(test) : tests.push(test) - 1}`;
+  const entries = [...new Set([...expressions].map((expression) => generateEntry(expression, nameTest)))].join('\n');
   const called = Object.keys({ ...vocabulary, ...unaryVocabulary }).filter((name) => entries.includes(`${name}(`));
   return `import type { Formula } from '../model/formula/formula.ts';
 import { unaryVocabulary, vocabulary } from '../model/formula/vocabulary.ts';
 
 const { ${called.join(', ')} } = { ...vocabulary, ...unaryVocabulary };
 
+${tests.map((test, index) => `const absence${index}: Formula['isAbsent'] = ${test};`).join('\n')}
+
+const formula = (compute: Formula['compute'], isAbsent: Formula['isAbsent']): Formula => ({ compute, isAbsent });
+
 export const formulas: Readonly<Record<string, Formula>> = {
 ${entries}
 };`;
 }
 
-function generateEntry(expression: string): string {
+function generateEntry(expression: string, nameTest: (test: string) => string): string {
   const tree = parse(expression);
   const { shape, key, reads } = splitExpression(expression);
   const names = listReferencedNames(tree);
@@ -30,11 +38,10 @@ function generateEntry(expression: string): string {
     throw new Error(`${expression} reads ${names.join(', ')}. Each must be a constant or an id with a dot.`);
   }
   const value = translateValue(tree, (name) => `values[at[${reads.indexOf(name)}]!]!`);
+  const compute = `(values, ${reads.length === 0 ? '_at' : 'at'}, slot) => { values[slot] = ${value}; }`;
+  const isAbsent = absenceFunction(translateAbsence(tree, (name) => `lacks(${reads.indexOf(name)})`));
   return `  // ${shape}
-  '${key}': {
-    compute: (values, ${reads.length === 0 ? '_at' : 'at'}, slot) => { values[slot] = ${value}; },
-    isAbsent: ${absenceFunction(translateAbsence(tree, (name) => `lacks(${reads.indexOf(name)})`))},
-  },`;
+  '${key}': formula(${compute}, ${nameTest(isAbsent)}),`;
 }
 
 const absenceFunction = (condition: string | undefined): string =>

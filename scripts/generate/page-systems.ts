@@ -26,18 +26,41 @@ export function trimForPage(record: SystemRecord): SystemRecord {
   return { ...omitDescriptions(record), ...(asSource && { asSource: omitDescriptions(asSource) }), facts };
 }
 
-/** A string in compact JSON, with the colon that follows if it is a key. */
-const jsonString = /"(?:[^"\\]|\\.)*":?/g;
-
 /**
  * The module of the records for the page, where size matters more than loading time. Related systems repeat each
- * other's facts and sources, so each such text is a constant.
+ * other's facts, sources, defaults and requirements, so each repeated text, list or object is a constant.
  */
 export function printForPage(records: readonly SystemRecord[]): string {
-  const entries = records.map((record) => `[${JSON.stringify(record.id)}, () => (${JSON.stringify(record)})]`).join();
-  const texts = (entries.match(jsonString) ?? []).filter((text) => !text.endsWith(':'));
-  const repeated = [...new Set(texts)].filter((text) => texts.indexOf(text) !== texts.lastIndexOf(text));
-  const names = new Map(repeated.map((text, at) => [text, `text${at}`]));
-  return `${[...names].map(([text, name]) => `const ${name} = ${text};`).join('\n')}
-export const systemRecords = new Map([${entries.replaceAll(jsonString, (text) => names.get(text) ?? text)}]);`;
+  const seen = new Set<string>();
+  const repeated = new Set<string>();
+  const count = (value: unknown): void => {
+    if (typeof value !== 'string' && typeof value !== 'object') return;
+    const json = JSON.stringify(value);
+    if (seen.has(json)) repeated.add(json);
+    else if (typeof value === 'object' && value !== null) Object.values(value).forEach(count);
+    seen.add(json);
+  };
+  records.forEach(count);
+
+  const names = new Map<string, string>();
+  const constants: string[] = [];
+  function print(value: unknown): string {
+    const json = JSON.stringify(value);
+    if (!repeated.has(json)) return printParts(value);
+    if (!names.has(json)) {
+      // The constants among its parts have to be declared first.
+      const parts = printParts(value);
+      names.set(json, `shared${names.size}`);
+      constants.push(`const ${names.get(json)} = ${parts};`);
+    }
+    return names.get(json) ?? json;
+  }
+  function printParts(value: unknown): string {
+    if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+    if (Array.isArray(value)) return `[${value.map(print).join()}]`;
+    const fields = Object.entries(value).map(([key, field]) => `${JSON.stringify(key)}:${print(field)}`);
+    return `{${fields.join()}}`;
+  }
+  const entries = records.map((record) => `[${JSON.stringify(record.id)}, () => (${print(record)})]`);
+  return `${constants.join('\n')}\nexport const systemRecords = new Map([${entries.join()}]);`;
 }

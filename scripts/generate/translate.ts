@@ -113,11 +113,13 @@ const encodeNode = (code: string, operands: readonly MathNode[]): string => code
 
 const unwrap = (node: MathNode): MathNode => (isParenthesisNode(node) ? unwrap(node.content) : node);
 
+// `&&` binds more tightly than `||`, so only its operands need parentheses. Equal tests then have equal code.
 function joinAny(tests: readonly (string | undefined)[]): string | undefined {
   const possible = tests.filter((test) => test !== undefined);
-  return possible.length === 0 ? undefined : `(${possible.join(' || ')})`;
+  return possible.length === 0 ? undefined : possible.join(' || ');
 }
 
 function joinAll(tests: readonly (string | undefined)[]): string | undefined {
-  return tests.includes(undefined) ? undefined : `(${tests.join(' && ')})`;
+  if (tests.includes(undefined)) return undefined;
+  return tests.map((test) => (test?.includes('||') ? `(${test})` : test)).join(' && ');
 }
