@@ -72,8 +72,8 @@ export default defineConfig({
         test: {
           ...withoutServers,
           name: 'slow',
-          include: [...slow],
-          exclude: [...leftOut],
+          // An `exclude` here would override the one that `.ci/run` passes on the command line.
+          include: [...slow, ...leftOut.map((glob) => `!${glob}`)],
           globalSetup: [build, devPackages],
         },
       },

@@ -56,7 +56,7 @@ const naming = (role: 'source' | 'effect', rest: Given): Given[] =>
   ).map(([{ id }, rate]) => ({ ...rest, [`${role}.system`]: id, 'workload.throughput': rate }));
 
 /** A test takes one group, which keeps it far below the timeout. */
-const groupSize = byEffort(12, 100);
+const groupSize = byEffort(30, 100);
 const randomGroups = Array.from({ length: byEffort(1, 4) }, (_, group) => firstSeed + group * groupSize).map(
   (first): [string, Given[]] => [
     `${groupSize} random services from seed ${first}`,
