@@ -121,5 +121,6 @@ function joinAny(tests: readonly (string | undefined)[]): string | undefined {
 
 function joinAll(tests: readonly (string | undefined)[]): string | undefined {
   if (tests.includes(undefined)) return undefined;
-  return tests.map((test) => (test?.includes('||') ? `(${test})` : test)).join(' && ');
+  const open = tests.filter((test) => test !== 'true');
+  return open.map((test) => (open.length > 1 && test?.includes('||') ? `(${test})` : test)).join(' && ') || 'true';
 }
