@@ -88,10 +88,15 @@ export function planToBuild(planned: Plan): Plan {
   return { ...built, findings: planned.findings };
 }
 
-function listSteps({ figures, read }: Evaluation, ofLoad: readonly Figure[]): ReadonlyMap<string, Figure> {
-  const own = figures.flatMap((figure) =>
-    figure.isStep && Number.isFinite(read(figure.id)) ? { ...figure, value: read(figure.id) } : [],
-  );
+/** @param isDropped whether the plan leaves out a metric that has a value, and so also the steps that read it */
+function listSteps(
+  { figures, read }: Evaluation,
+  ofLoad: readonly Figure[],
+  isDropped: (id: string) => boolean,
+): ReadonlyMap<string, Figure> {
+  const own = figures
+    .filter(({ id, isStep, reads }) => isStep && Number.isFinite(read(id)) && !reads.some(isDropped))
+    .map((step) => ({ ...step, value: read(step.id) }));
   return new Map([...own, ...ofLoad.filter(({ isStep }) => isStep)].map((step) => [step.id, step]));
 }
 
@@ -170,7 +175,7 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const figures = isProducer ? selectProducerFigures(all) : withoutUnjudged(all, judged);
   const ofLoad = load.listFigures().filter(({ value }) => Number.isFinite(value));
   for (const figure of ofLoad) if (!figure.isStep) figures.set(figure.id, figure);
-  const steps = once(() => listSteps(evaluation, ofLoad));
+  const steps = once(() => listSteps(evaluation, ofLoad, (id) => all.has(id) && !figures.has(id)));
   markGrowing(profile, selected, figures);
   markPartialSums(judged, figures);
   markPartialLoad(profile, selected, figures);

@@ -91,7 +91,8 @@ test.each(bills)('%s bills %s', (service, _about, given, figure, expected) => {
 
 describe.each(buildCatalog())('$id', ({ id }) => {
   test.each(['inbox-table', 'stored-offsets'])('the formulas for %s agree with mathjs and their units', (design) => {
-    const { figures, profile } = planOn(id, { design, 'producer.retryRate': '1%', 'cost.existing.storage': '1 TB' });
+    const planned = planOn(id, { design, 'producer.retryRate': '1%', 'cost.existing.storage': '1 TB' });
+    const [{ profile }, figures] = [planned, new Map([...planned.figures, ...planned.steps])];
     const scope = new Map(Object.entries(constants).map(([name, { value, unit }]) => [name, quantity(value, unit)]));
     const own = [...figures.values()].filter((figure) => /^(?:cost|provision)\./.test(figure.id));
     for (const name of own.flatMap(({ reads }) => reads)) {

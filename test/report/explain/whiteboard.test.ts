@@ -76,7 +76,7 @@ function findFaults(planned: Plan, id: string, limit: number): readonly string[]
   const equations = listSteps(text)
     .filter((step) => !step.includes('(explain '))
     .map((step) => step.replace(/.*: /, '').split(' = '));
-  const [figure, first] = [planned.figures.get(id), equations[0]?.[0]];
+  const [figure, first] = [planned.figures.get(id) ?? planned.steps.get(id), equations[0]?.[0]];
   const faults = [
     lines.length > limit && `${lines.length} lines`,
     lines.some((line) => line.length > 80) && 'too wide',
@@ -88,7 +88,7 @@ function findFaults(planned: Plan, id: string, limit: number): readonly string[]
     figure && readSyntax(figure.expression) === undefined && 'no tree',
     ...Array.from(
       text.matchAll(/\(explain\s+(\w+\.\S+)\)/g),
-      ([, next = '']) => !planned.figures.has(next) && `${next} has no value`,
+      ([, next = '']) => !planned.figures.has(next) && !planned.steps.has(next) && `${next} has no value`,
     ),
     ...equations.flatMap(([result = '', term = '']) => [
       differ(compute(term), compute(result)) && `${term} is not ${result}`,
