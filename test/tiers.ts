@@ -104,7 +104,7 @@ export const installing: readonly string[] = [toIntegration('project/{action,ins
 export const fullRunOnly: readonly string[] = [
   'docs/{adoption/procedures,runbook}',
   'examples/{payments-ledger,spring-kafka}',
-  'project/{extending,release}',
+  'project/release',
   'page/{decide,diagrams,first-click,keyboard,looks,permalink,print,replan,site}',
   'systems/{clickhouse,kafka-streams,kafkajs}',
   'tools/connections/{replication,sql-connection}',

@@ -61,6 +61,7 @@ const receipts: TableSpec = {
   steps: () => ['insert-key'],
   layOut: () => ({ columns: [serial, time, carbon], primaryKey: [serial], indexes: [defineIndex([time], { isForCleanup: true })] }),
   bindings: { insertsPerSecond: 'inbox.insertsPerSecond' },
+  ids: { window: 'receiptTable.window' },
   figures: { 'table.window': { label: 'retention', unit: 's', expression: '2 * oneDay', note: 'Two days.', source: 'the auditor' } },
 };
 export const paperLedger: Design = {
@@ -72,7 +73,10 @@ export const paperLedger: Design = {
   drawback: () => 'Stores {receiptTable.bytes}.',
   explain: 'inbox',
 };`,
-    lines: [['src/model/designs/index.ts', '  atMostOnce,\n  atLeastOnce,', '  paperLedger,']],
+    lines: [
+      ['src/model/designs/index.ts', '  atMostOnce,\n  atLeastOnce,', '  paperLedger,'],
+      ['src/model/inputs/design.ts', "  'provider-key',\n  'stored-offsets',", "  'paper-ledger',"],
+    ],
   },
   {
     file: 'src/model/rules/paper.ts',
@@ -203,7 +207,7 @@ describe('one file and one line in the registry add', () => {
 
     it('is reported', () => {
       expect(run('plan', ...flags)).toMatch(/→ receipts +17,280,000/);
-      expect(run('plan', ...example, '--full')).toMatch(/• paper ledger: /);
+      expect(run('plan', ...example, '--full')).toMatch(/• paper ledger; inbox table: /);
       expect(run('plan', ...flags, '--format', 'html')).toContain('Your design: paper ledger');
       expect(run('explain', 'design.paperLedger.rows', ...flags)).toContain('17,280,000 rows');
       expect(run('formulas')).toContain('`receiptTable.maxBytes`');

@@ -8,11 +8,7 @@ export type Coverage = Readonly<Record<DuplicateCause, Passage>>;
  * Which duplicates of one cause reach the effect: all, none, or those that arrive after every window in `within`, which
  * lists the metric ids of the dedup windows.
  */
-export type Passage = 'all' | 'none' | { readonly within: readonly DedupWindow[] };
-
-/** The owner of each window, as it appears in the ids of the duplicates that it misses. */
-const windowOwners = { 'window.effective': 'Inbox', 'keys.window': 'Provider', 'broker.window': 'Broker' } as const;
-export type DedupWindow = keyof typeof windowOwners;
+export type Passage = 'all' | 'none' | { readonly within: readonly string[] };
 
 /** Builds the formula for the maximum delay of the duplicates that the daily count of a cause includes. */
 function expressDelay(cause: DuplicateCause): string {
@@ -37,7 +33,7 @@ export const listPassages = (coverage: Coverage): readonly Passage[] => Object.v
 /** A coverage that lets all duplicates through, except for the causes in `removed`. */
 export const letsThrough = (removed: Partial<Coverage>): Coverage => forEachCause((cause) => removed[cause] ?? 'all');
 
-export const coversWithin = (...within: readonly DedupWindow[]): Coverage => forEachCause(() => ({ within }));
+export const coversWithin = (...within: readonly string[]): Coverage => forEachCause(() => ({ within }));
 
 /** Combines two parts of a design. A duplicate is removed if either part removes it. */
 export const combineCoverage = (one: Coverage, other: Coverage): Coverage =>
@@ -82,8 +78,15 @@ function expressRemaining(cause: keyof Coverage, passing: Coverage): string {
   return nameMissed(cause, passage.within);
 }
 
-const nameMissed = (cause: DuplicateCause, within: readonly DedupWindow[]): string =>
-  `missed.by${within.map((id) => windowOwners[id]).join('And')}.${cause}`;
+/** The owners of the usual windows, which give the steps shorter ids. */
+const windowOwners: Readonly<Record<string, string>> = {
+  'window.effective': 'inbox',
+  'keys.window': 'provider',
+  'broker.window': 'broker',
+};
+
+const nameMissed = (cause: DuplicateCause, within: readonly string[]): string =>
+  `missed.${cause}.after.${within.map((id) => windowOwners[id] ?? id).join('.')}`;
 
 /** The steps that `expressRemainingDuplicates` reads for these coverages: the duplicates of a cause that come late. */
 export function declareMissed(coverages: readonly Coverage[]): Declarations {

@@ -13,7 +13,7 @@ import { consumerOutboxTable, needsConsumerOutbox } from '../tables/consumer-out
 import { partitionedTable } from '../tables/inbox.ts';
 import { outboxTable } from '../tables/outbox.ts';
 import { cleanupOf, commitsWithEffect, type TableSpec } from '../tables/table.ts';
-import { type Coverage, type DedupWindow, listPassages } from './coverage.ts';
+import { type Coverage, listPassages } from './coverage.ts';
 
 export interface DesignContext {
   readonly profile: Profile;
@@ -148,7 +148,7 @@ export const usesWindow = ({ tables }: Design): boolean =>
   tables.some(({ bindings }) => bindings['window'] === 'window.requested');
 
 /** Whether the design detects some duplicates only within the window whose length is the given metric. */
-export const reliesOnWindow = ({ passes }: Design, metric: DedupWindow): boolean =>
+export const reliesOnWindow = ({ passes }: Design, metric: string): boolean =>
   passes !== undefined && listPassages(passes).some((each) => typeof each === 'object' && each.within.includes(metric));
 
 /** Whether every duplicate reaches the effect, and no reconciliation undoes it later. */

@@ -91,9 +91,7 @@ function selectWindow({ design, figures }: Subject): readonly string[] {
   if (hasDedupTable(design)) return ['narrowCheck.window'];
   return usesWindow(design)
     ? ['window.effective']
-    : (['keys.window', 'broker.window'] as const).filter(
-        (id) => reliesOnWindow(design, id) && figures.get(id) !== undefined,
-      );
+    : ['keys.window', 'broker.window'].filter((id) => reliesOnWindow(design, id) && figures.get(id) !== undefined);
 }
 
 /**
