@@ -27,7 +27,7 @@ systems:
     limits: []
     costs: []
     window: { kind: time, scope: key, sliding: false, onByDefault: false }
-    designs: [keyed-inbox, natural-idempotence]
+    designs: [keyed-inbox, stored-position, natural-idempotence]
     requires:
       - id: replay-after-failover
         role: effect
