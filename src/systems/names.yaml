@@ -44,7 +44,6 @@
       words: [redpanda, redpanda-cloud]
       defaults:
         - { path: source.segmentTime, value: 14 d, fact: own-segments }
-        - { path: source.segmentBytes, value: 128 MiB, fact: own-segments }
       facts:
         - quoted redpanda:
             own-segments: A new segment starts after log_segment_ms = 2 weeks or log_segment_size = 128 MiB.

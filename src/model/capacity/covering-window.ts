@@ -1,6 +1,6 @@
 import { allDelays, findDelay } from '../delivery/delays.ts';
 import { findAssumedDelay } from '../delivery/oldest-messages.ts';
-import { findOpenLengths, hasUnknownResends, knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
+import { assumeResendDelay, findOpenLengths, knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import type { DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { isStated } from '../inputs/profile.ts';
@@ -13,23 +13,23 @@ const listBounded = ({ value }: DesignContext): readonly Delay[] =>
   allDelays.map(({ id, metric }) => ({ id, seconds: value(metric) ?? 0 }));
 
 /**
- * Chooses a round window in seconds that covers the given delays with a margin. If the resend delay is unknown, the
- * window also covers an assumed one. For a delay that the source's own timeouts and limits bound, the window is capped
- * at the default window, which already covers such a delay. It is never below an assumed replay or redrive.
+ * Chooses a round window in seconds that covers the given delays with a margin. For a delay that the source's own
+ * timeouts and limits bound, the window is capped at the default window, which already covers such a delay. It is never
+ * below an assumed resend, replay or redrive, and a TTL leaves room for an outage after the latest resend.
  * @param isTight whether to omit the margin for a delay that the source bounds
  */
 export function chooseWindow(context: DesignContext, delays = listBounded(context), isTight = false): number {
   const { profile, value } = context;
-  const assumed = hasUnknownResends(profile) ? [{ id: 'upstream', seconds: constants.leastResendDelay.value }] : [];
+  const resend = assumeResendDelay(profile) ?? 0;
   const oldest = findAssumedDelay(value);
-  const windows = [...delays, ...assumed].map(({ id, seconds }) => {
+  const windows = delays.map(({ id, seconds }) => {
     const delay = findDelay(id);
     const isEnforced = delay?.settings !== undefined && !isStated(profile, delay.input);
     const margin = isEnforced && isTight ? 0 : constants.windowMargin.value;
     const window = Math.max(roundDuration(seconds * (1 + margin)), oldest?.id === id ? oldest.seconds : 0);
     return isEnforced ? Math.min(window, value('window.default') ?? window) : window;
   });
-  return Math.max(...windows);
+  return Math.max(...windows, roundDuration(value('window.leastTtl') ?? resend));
 }
 
 /**

@@ -140,10 +140,17 @@ export const window = cite(sections.window, {
     's',
     `longest(${[...delays, ...assumed].map((delay) => `finite(${delay})`).join(', ')})`,
   ),
+  'window.leastTtl': {
+    label: 'latest resend and an outage',
+    unit: 's',
+    expression: 'ifGiven(memory.hasTtl, finite(longest(broker.required, assumed.resend) + narrowCheck.outageDelay))',
+    note: 'A TTL does not wait for consumers, so one that the planner chooses leaves room for an outage, by default of one hour.',
+    isIntermediate: true,
+  },
   'window.default': {
     label: 'default window',
     unit: 's',
-    expression: 'longest(usualWindow, ceil(window.longestDelay / oneDay) * oneDay)',
+    expression: 'longest(usualWindow, ceil(longest(window.longestDelay, window.leastTtl) / oneDay) * oneDay)',
     note: 'The longest bounded or assumed delay in whole days, and at least 7 d.',
     isIntermediate: true,
   },

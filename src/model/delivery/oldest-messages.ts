@@ -6,8 +6,6 @@ import { sections } from '../formula/sections.ts';
 import {
   type DerivedInput,
   flag,
-  isFromPreset,
-  isStated,
   isUnknown,
   isUnlimited,
   type Profile,
@@ -19,38 +17,12 @@ import { limit } from './redelivery.ts';
 
 const day = constants.oneDay.value;
 
-const segmentPaths = [
-  'source.kind',
-  'source.segmentTime',
-  'source.segmentBytes',
-  'source.partitions',
-  'source.messageSize',
-  'workload.throughput',
-] as const;
-
 /** The inputs that `findOldestRecord` reads. */
-export const oldestRecordPaths = [...segmentPaths, 'source.retention'] as const;
-
-/**
- * The seconds in which a partition fills a segment. Infinity unless the user gave the number of partitions: a count
- * that a preset or the planner assumes may be too low, which would shorten the window.
- */
-function timeSegmentFilling(profile: Profile): number {
-  if (!isStated(profile, 'source.partitions') || isFromPreset(profile, 'source.partitions')) return Infinity;
-  const size = quantity(profile, 'source.messageSize') ?? constants.assumedMessageSize.value;
-  const rate = ((quantity(profile, 'workload.throughput') ?? 0) * size) / (quantity(profile, 'source.partitions') ?? 1);
-  return (quantity(profile, 'source.segmentBytes') ?? Infinity) / rate;
-}
-
-/** How long the log appends to one segment. NaN if that is not known. */
-function findSegmentLife(profile: Profile): number {
-  const life = Math.min(quantity(profile, 'source.segmentTime') ?? Infinity, timeSegmentFilling(profile));
-  return Number.isFinite(life) ? life : Number.NaN;
-}
+export const oldestRecordPaths = ['source.kind', 'source.retention', 'source.segmentTime'] as const;
 
 /** The metric `assumed.replay`, even if the profile limits replays. Undefined if it is not known. */
 export function findOldestRecord(profile: Profile): number | undefined {
-  const age = (quantity(profile, 'source.retention') ?? Number.NaN) + findSegmentLife(profile);
+  const age = (quantity(profile, 'source.retention') ?? Number.NaN) + (quantity(profile, 'source.segmentTime') ?? Number.NaN);
   return Number.isNaN(age) ? undefined : Math.ceil(age / day) * day;
 }
 
@@ -94,13 +66,6 @@ export const replaysWithoutEnd = (profile: Profile): boolean =>
   !endlessPaths.some((path) => profile.inputs.has(path));
 
 export const oldestMessageInputs = {
-  'replay.segmentLife': {
-    label: 'life of a log segment',
-    unit: 's',
-    note: 'source.segmentTime, or the time in which a partition fills source.segmentBytes if that is shorter. The latter counts only if you state source.partitions, and assumes messages of 100 B unless source.messageSize is set.',
-    from: segmentPaths,
-    value: findSegmentLife,
-  },
   'replay.withoutEnd': {
     label: 'replay of a log that deletes nothing',
     unit: 's',
@@ -111,7 +76,7 @@ export const oldestMessageInputs = {
   'deadLetter.longestRetention': {
     label: 'longest dead-letter retention of the broker',
     unit: 's',
-    note: '14 d on SQS, unless the profile limits redrives or the queue has no dead-letter queue.',
+    note: '14 d if dead letters go to SQS, unless the profile limits redrives or the queue has no dead-letter queue.',
     from: redrivePaths,
     value: (profile) =>
       hasLongestRetention(profile) && hasOpenRedrive(profile) && !lacksRedrivePolicy(profile) ? 14 * day : Number.NaN,
@@ -132,14 +97,14 @@ export const oldestMessages = cite(sections.window, {
   'assumed.replay': {
     label: 'assumed replay',
     unit: 's',
-    expression: 'ceil((replay.reach + replay.segmentLife) / oneDay) * oneDay',
-    note: 'Kafka deletes a segment only when its newest record has expired, so records outlive the retention. In whole days.',
+    expression: 'ceil((replay.reach + source.segmentTime) / oneDay) * oneDay',
+    note: 'Kafka deletes a segment only when its newest record has expired, so records outlive the retention. A quiet partition does not fill its segment, so the rate plays no part. In whole days.',
     isIntermediate: true,
   },
   'assumed.deadLetter': {
     label: 'assumed redrive',
     unit: 's',
-    expression: 'deadLetter.longestRetention + either(deadLetter.before, noTime)',
+    expression: 'deadLetter.longestRetention + either(deadLetter.before, horizon.redelivery, noTime)',
     note: 'The age of a dead letter that is kept for as long as the broker allows.',
     isIntermediate: true,
   },

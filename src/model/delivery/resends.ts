@@ -57,15 +57,14 @@ export function findResendWindow(profile: Profile): number | undefined {
   return isCap || window > findLongestReplay(profile) ? window : undefined;
 }
 
-/** The upstream resend delay that a window must cover: as stated, or else the least that is assumed. */
-export function findUpstreamDelay(profile: Profile): number {
-  if (assumesResendDelay(profile)) return constants.leastResendDelay.value;
-  return resendsNothing(profile) === undefined ? (quantity(profile, 'producer.upstreamHorizon') ?? 0) : 0;
-}
+/** The stated delay of upstream resends. 0 if there are none, or if their delay is only assumed. */
+const findUpstreamDelay = (profile: Profile): number =>
+  resendsNothing(profile) === undefined ? (quantity(profile, 'producer.upstreamHorizon') ?? 0) : 0;
 
 const retryPaths = ['source.kind', 'source.system', 'producer.system'] as const;
 const checksAllPaths = [...new Set([...retryPaths, ...outboxPaths])];
-const delayPaths = [
+/** The inputs that say whether messages are resent, and how late. */
+export const resendPaths = [
   'producer.upstreamHorizon',
   'producer.upstreamShare',
   'producer.upstreamRetryRate',
@@ -101,16 +100,22 @@ export const dedupTableInputs = {
   'narrowCheck.assumedDelay': {
     label: 'assumed resend delay',
     unit: 's',
-    note: '1 d, or a stated inbox.window that is shorter or that outlasts every replay of the named source. Absent if the resend delay is known.',
-    from: [...new Set([...delayPaths, ...oldestRecordPaths, 'design', 'inbox.window', 'horizons.replay'] as const)],
-    value: (profile) =>
-      findResendWindow(profile) ?? (assumesResendDelay(profile) ? constants.assumedResendDelay.value : Number.NaN),
+    note: '1 d. Absent if the resend delay is known.',
+    from: resendPaths,
+    value: (profile) => (assumesResendDelay(profile) ? constants.assumedResendDelay.value : Number.NaN),
+  },
+  'narrowCheck.inboxWindow': {
+    label: 'stated window in place of the assumed resend delay',
+    unit: 's',
+    note: 'inbox.window, if it is shorter than the assumed delay or outlasts every replay of the named source. Otherwise absent.',
+    from: [...new Set([...resendPaths, ...oldestRecordPaths, 'design', 'inbox.window', 'horizons.replay'] as const)],
+    value: (profile) => findResendWindow(profile) ?? Number.NaN,
   },
   'narrowCheck.upstreamDelay': {
     label: 'longest upstream resend delay',
     unit: 's',
-    note: 'producer.upstreamHorizon, or else the 10 min that every window must cover. It is 0 if only a client or relay publishes messages again.',
-    from: delayPaths,
+    note: 'producer.upstreamHorizon. It is 0 if the delay is only assumed, or if only a client or relay publishes messages again.',
+    from: resendPaths,
     value: findUpstreamDelay,
   },
 } as const satisfies Record<string, DerivedInput>;

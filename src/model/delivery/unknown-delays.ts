@@ -1,11 +1,13 @@
+import { constants } from '../formula/constants.ts';
 import type { Lookup } from '../inputs/ids.ts';
-import { isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { type DerivedInput, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { hasTrait } from '../inputs/system.ts';
 import type { UnknownDelay } from '../results/plan.ts';
 import { allDelays, inputDelays } from './delays.ts';
 import { isQueue } from './deliveries.ts';
 import { mayRedriveLate } from './oldest-messages.ts';
 import { redeliversWithoutEnd } from './redelivery.ts';
-import { assumesResendDelay } from './resends.ts';
+import { assumesResendDelay, resendPaths } from './resends.ts';
 
 /** The delays that a profile can state. Those whose cause is a redelivery are the longest, so they are listed first. */
 const orderedDelays = inputDelays.toSorted(
@@ -51,6 +53,25 @@ export const knowsOnlyTimeout = (profile: Profile, value: Lookup<number | undefi
 /** Whether callers can resend, and the profile does not say how late. */
 export const hasUnknownResends = (profile: Profile): boolean =>
   assumesResendDelay(profile) && quantity(profile, 'producer.upstreamRetryRate') !== 0;
+
+/**
+ * The resend delay against which a window is judged if the profile states none, in seconds. Undefined for a webhook,
+ * whose sender's retries take the place of that assumption.
+ */
+export const assumeResendDelay = (profile: Profile): number | undefined =>
+  hasUnknownResends(profile) && !hasTrait(profile, 'source', 'sends-webhooks')
+    ? constants.assumedResendDelay.value
+    : undefined;
+
+export const assumedResendInputs = {
+  'assumed.resend': {
+    label: 'assumed resend',
+    unit: 's',
+    note: '1 d if callers can resend and the profile does not say how late. Absent for a webhook.',
+    from: resendPaths,
+    value: (profile) => assumeResendDelay(profile) ?? Number.NaN,
+  },
+} as const satisfies Record<string, DerivedInput>;
 
 /**
  * Whether the delay `id` is a redelivery that outlasts `window` only if several deliveries in a row time out. Such a

@@ -4,6 +4,7 @@ import type { Configuration } from '../recommend/sizing.ts';
 import type { Correction } from '../results/cure.ts';
 import type { Finding } from '../results/finding.ts';
 import type { CorrectedPlan } from '../results/plan.ts';
+import { restsOnAssumedResend } from '../rules/dedup-table.ts';
 import { createRuleContext } from '../rules/rule.ts';
 import { acceptFindings } from './acceptance.ts';
 import { diagnose } from './diagnosis.ts';
@@ -19,7 +20,7 @@ export function correctPlan(stated: Configuration, ranked: readonly Finding[]): 
   const changes = new Map<string, Correction>();
   let [configuration, findings] = [stated, ranked];
   for (let step = 0; step < mostFixes; step++) {
-    const next = findings.find(
+    const next = findings.filter((finding) => !restsOnAssumedResend(finding, stated.context.profile)).find(
       ({ level, basis, fix }) => fix !== undefined && (step === 0 || level === 'failure' || basis === 'stated'),
     );
     const [option] = next?.fix?.options ?? [];

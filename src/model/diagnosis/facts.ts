@@ -13,6 +13,7 @@ import { configureFor, reconfigure } from '../recommend/decision.ts';
 import type { Configuration } from '../recommend/sizing.ts';
 import { listAdvisable } from '../recommend/candidates.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
+import { shortResendDelay } from '../recommend/thresholds.ts';
 import { coversDelays } from '../recommend/contest.ts';
 import { competesWithPartitions } from '../recommend/time-partitions.ts';
 import type { RuleContext } from '../rules/rule.ts';
@@ -23,7 +24,7 @@ interface Fact {
   readonly values: Values;
 }
 
-const [shortDelay, day] = [constants.leastResendDelay.value, constants.oneDay.value];
+const day = constants.oneDay.value;
 
 function listOpenFacts(profile: Profile, design: Design): readonly Fact[] {
   const isLog = choice(profile, 'source.kind') === 'log';
@@ -31,8 +32,8 @@ function listOpenFacts(profile: Profile, design: Design): readonly Fact[] {
   const facts: readonly (Fact | false)[] = [
     isLog &&
       hasUnknownResends(profile) && {
-        text: `resends come within ${printEstimate(shortDelay, 's')} (producer.upstreamHorizon)`,
-        values: { 'producer.upstreamHorizon': shortDelay },
+        text: `resends come within ${printEstimate(shortResendDelay, 's')} (producer.upstreamHorizon)`,
+        values: { 'producer.upstreamHorizon': shortResendDelay },
       },
     flag(profile, 'producer.stableEventTime') === undefined && {
       text: 'resends keep their event time (producer.stableEventTime)',

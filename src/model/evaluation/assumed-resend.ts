@@ -1,15 +1,15 @@
 // Finds how long a design retains its dedup keys, and whether that covers the resend delay that the planner assumes
 // when the profile states none.
 import { delays } from '../delivery/delays.ts';
-import { hasUnknownResends } from '../delivery/unknown-delays.ts';
+import { assumeResendDelay } from '../delivery/unknown-delays.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { dropsByKey } from '../designs/index.ts';
+import { dropsByKey, hasDedupTable } from '../designs/index.ts';
 import { keepsKeysInOwnRows } from '../designs/key-place.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { limitsResends } from '../designs/warehouse.ts';
-import { constants } from '../formula/constants.ts';
-import { isStated, quantity } from '../inputs/profile.ts';
+import { quantity } from '../inputs/profile.ts';
 import type { UncoveredDelay } from '../results/protection.ts';
+import { dedupTableWindowPath, findDedupTableWindowPath } from '../tables/shared-window.ts';
 import { readerOf } from './input-values.ts';
 import { inboxWindowLimit } from './horizons.ts';
 
@@ -18,6 +18,8 @@ interface KeyLimit {
   readonly input: string;
   readonly seconds: number;
 }
+
+const bySeconds = (one: KeyLimit, other: KeyLimit): number => one.seconds - other.seconds;
 
 /**
  * The longest of the design's windows that detect a resend, as a list of at most one. If the design has both a
@@ -49,20 +51,30 @@ export function findKeyLimit(context: DesignContext, design: Design, isResend = 
   const lifetimes = (
     ['producer.keyLifetime', ...(isInRows ? (['inbox.rowRetention', ...mergeWindowInputs] as const) : [])] as const
   ).map((input) => ({ input, seconds: quantity(profile, input) ?? Infinity }));
-  return [...lifetimes, ...listWindow(context, design)].toSorted((one, other) => one.seconds - other.seconds)[0];
+  return [...lifetimes, ...listWindow(context, design)].toSorted(bySeconds)[0];
 }
 
-/** Describes the missed resend if the resend delay is only assumed, and a stated limit expires the keys sooner. */
+/** The window of a dedup table, with the input that states it. */
+const listDedupTableWindow = ({ profile, value }: DesignContext, design: Design): readonly KeyLimit[] =>
+  hasDedupTable(design)
+    ? [
+        {
+          input: profile.inputs.has(dedupTableWindowPath) ? findDedupTableWindowPath(profile) : 'inbox.window',
+          seconds: value('narrowCheck.window') ?? Infinity,
+        },
+      ]
+    : [];
+
+/** Describes the missed resend if the resend delay is only assumed, and the keys expire sooner. */
 export function findAssumedResend(
   context: DesignContext,
   design: Design,
 ): (UncoveredDelay & Pick<KeyLimit, 'input'>) | undefined {
-  const { profile } = context;
-  if (!hasUnknownResends(profile) || toleratesDuplicates(profile)) return undefined;
-  const [limit, delay] = [findKeyLimit(context, design), constants.leastResendDelay.value];
+  const delay = assumeResendDelay(context.profile);
+  if (delay === undefined || toleratesDuplicates(context.profile)) return undefined;
+  const [limit] = [findKeyLimit(context, design) ?? [], listDedupTableWindow(context, design)].flat().toSorted(bySeconds);
   // A limit of 0 means that all keys are cleared at once. Another rule reports that, so it is skipped here.
-  if (limit === undefined || limit.seconds === 0 || limit.seconds >= delay || !isStated(profile, limit.input))
-    return undefined;
+  if (limit === undefined || limit.seconds === 0 || limit.seconds >= delay) return undefined;
   const { id, label, cause } = delays.upstream;
   return { id, label, cause, delay, window: limit.seconds, input: limit.input, isAssumed: true };
 }

@@ -1,6 +1,6 @@
 import { allDelays, type Delay } from '../delivery/delays.ts';
 import { usesOutbox } from '../delivery/relay.ts';
-import { findUpstreamDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
+import { assumesResendDelay, lacksIdempotentProducer } from '../delivery/resends.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import type { InputPath } from '../inputs/index.ts';
@@ -32,7 +32,7 @@ function findRemover(
 ): DelayCheck['removedBy'] | undefined {
   // The next three delays count even if `isKnown` is false, because the window assumes a length for them.
   if (id === 'producerRetry' && lacksIdempotentProducer(profile)) return 'window';
-  if (id === 'upstream') return findUpstreamDelay(profile) === 0 ? undefined : 'window';
+  if (id === 'upstream') return isKnown || assumesResendDelay(profile) ? 'window' : undefined;
   if (id === 'outbox') return usesOutbox(profile) ? 'window' : undefined;
   // A design without stored offsets uses broker transactions. There, a replay is meant to produce the output again, so
   // it does not count as a duplicate.

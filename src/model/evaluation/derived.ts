@@ -10,6 +10,7 @@ import { dedupTableInputs } from '../delivery/resends.ts';
 import { retryInputs } from '../delivery/retries.ts';
 import { runInputs } from '../delivery/runs.ts';
 import { shutdownInputs } from '../delivery/shutdown.ts';
+import { assumedResendInputs } from '../delivery/unknown-delays.ts';
 import { allTables } from '../designs/index.ts';
 import { selectionInputs } from '../designs/selection-figures.ts';
 import { uniqueKeyInputs } from '../designs/unique-row.ts';
@@ -40,6 +41,7 @@ const commonInputs: Readonly<Record<string, DerivedInput>> = {
   ...outboxInputs,
   ...consumerOutboxInputs,
   ...dedupTableInputs,
+  ...assumedResendInputs,
   ...cleanupInputs,
   ...retentionLimitInputs,
   ...uncleanedInputs,

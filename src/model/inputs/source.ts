@@ -168,7 +168,7 @@ export const source = {
     kind: 'quantity',
     unit: 'B',
     label: 'segment size',
-    note: 'Size at which the log starts a new segment (segment.bytes).',
+    note: 'Size at which the log starts a new segment (segment.bytes). It shortens no window, because a quiet partition never reaches it.',
     example: '100 MiB',
     positive: true,
     onlyWhen: log,

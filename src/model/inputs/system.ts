@@ -244,6 +244,8 @@ export const systemTraits = [
   'columnar',
   /** Writes by key with a MERGE, which reads the keys of the target table. */
   'merges-batches',
+  /** The sender of a webhook. Its documented retries are the only resends that are assumed. */
+  'sends-webhooks',
   /** Its messages are API requests, whose callers wait for the response and decide when to retry. */
   'answers-callers',
   /** A database that has no size model. If it holds the effect, it is also the dedup store by default. */

@@ -56,7 +56,6 @@ const phrases: ReadonlyMap<string, string> = new Map<QuantityPath, string>([
   ...inputDelays.map(({ input, words }) => [input, `${words.assumption} {${input}}`] as const),
   ['source.retention', 'The source retains messages for {source.retention}'],
   ['source.segmentTime', 'A log segment stays open for up to {source.segmentTime}'],
-  ['source.segmentBytes', 'A log segment holds up to {source.segmentBytes}'],
   ['source.deadLetterRetention', 'Dead letters are kept for {source.deadLetterRetention}'],
   ['effect.idempotencyKeyWindow', 'The provider retains a key for {effect.idempotencyKeyWindow}'],
   ['outbox.rowRetention', 'Published rows are kept for {outbox.rowRetention}'],

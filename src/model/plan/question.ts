@@ -22,11 +22,12 @@ import {
 import { hasDedupTable } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { limitsResends } from '../designs/warehouse.ts';
-import { contextOf } from '../evaluation/evaluation.ts';
+import { contextOf, evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { findOwningLibrary, flag, isOpen, applies } from '../inputs/profile.ts';
 import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
 import { reconfigure } from '../recommend/decision.ts';
+import { shortResendDelay } from '../recommend/thresholds.ts';
 import type { Plan } from '../results/plan.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
@@ -179,15 +180,15 @@ function askForResendDelay(subject: Subject): Question | undefined {
   const { profile } = stated;
   if (!hasUnknownResends(profile)) return undefined;
   if (hasDedupTable(toBuild.design)) {
-    const isLeast = toBuild.reach.resends <= (stated.figures.get('narrowCheck.safeWindow')?.value ?? 0);
-    if (isLeast || !isOpen(profile, dedupTableWindowPath)) return undefined;
-    const question = ask(subject, 'resend-delay', { 'producer.upstreamHorizon': constants.leastResendDelay.value });
+    if (!isOpen(profile, dedupTableWindowPath)) return undefined;
+    const question = ask(subject, 'resend-delay', { 'producer.upstreamHorizon': shortResendDelay });
     return question && { ...question, ...tryLateResends(subject) };
   }
   const context = contextOf(profile);
   if (!limitsResends(context) || toBuild.design.tables.length > 0 || !isOpen(profile, 'inbox.window')) return undefined;
-  const window = chooseWindow(context, [{ id: 'upstream', seconds: SECONDS.hour }]);
-  return ask(subject, 'resend-delay', { 'producer.upstreamHorizon': SECONDS.hour, 'inbox.window': window });
+  const answer = { 'producer.upstreamHorizon': SECONDS.hour };
+  const window = chooseWindow(evaluateWith(profile, answer), [{ id: 'upstream', seconds: SECONDS.hour }]);
+  return ask(subject, 'resend-delay', { ...answer, 'inbox.window': window });
 }
 
 /** Whether the inbox has the usual window or that of an assumed delay, and no stated delay exceeds a day. */

@@ -31,3 +31,6 @@ export const mostShards = 1024;
 
 /** Hourly partitions are 24 times as many as daily ones, so they must save both this fraction and this many IOPS. */
 export const hourlySaving = { fraction: 1 / 3, iops: 1000 } as const;
+
+/** The resend delay, in seconds, with which a summary shows what stating a short one would save. */
+export const shortResendDelay = 600;

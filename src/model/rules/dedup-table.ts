@@ -7,8 +7,9 @@ import { hasDedupTable } from '../designs/index.ts';
 import { findAssumedResend } from '../evaluation/assumed-resend.ts';
 import { checkDedupTableWindow } from '../evaluation/dedup-table-window.ts';
 import { isInputPath } from '../inputs/ids.ts';
-import { isFromPreset } from '../inputs/profile.ts';
+import { isFromPreset, nameOf, type Profile } from '../inputs/profile.ts';
 import { designToBuild } from '../recommend/choice.ts';
+import type { Finding } from '../results/finding.ts';
 import type { DedupTableWindow } from '../results/plan.ts';
 import { storeOf } from '../stores/index.ts';
 import { findDedupTableWindowPath } from '../tables/shared-window.ts';
@@ -35,9 +36,11 @@ const withDedupTableWindow =
 
 const checkStatedLength = withDedupTableWindow(
   ({ profile }) => profile.inputs.has('inbox.shortWindow.length'),
-  (_window, { profile, value }) => {
+  (_window, context) => {
+    const { profile, value } = context;
     const [window = Infinity, safe = 0] = [value('narrowCheck.window'), value('narrowCheck.safeWindow')];
     if (window >= safe) return undefined;
+    const enough = Math.max(roundDuration(safe), chooseWindow(context, []));
     const isFailure = window < (value('narrowCheck.required') ?? 0);
     const lags = storeOf(profile).ttl !== undefined && (value('outage.recoveryTime') ?? 0) > 0;
     return {
@@ -45,16 +48,15 @@ const checkStatedLength = withDedupTableWindow(
       message: `The short dedup window of {narrowCheck.window} ${isFailure ? 'does not cover' : 'has too little margin over'} the longest resend delay ({narrowCheck.leastWindow}).${lags ? ' A TTL runs on while consumers lag after an outage ({outage.recoveryTime}).' : ''}`,
       figures: ['narrowCheck.window', 'narrowCheck.required', 'narrowCheck.safeWindow'],
       inputs: [findDedupTableWindowPath(profile)],
-      fix: { [findDedupTableWindowPath(profile)]: roundDuration(safe) },
-      advice: `Keep keys for ${printQuantity(roundDuration(safe), 's')}.`,
+      fix: { [findDedupTableWindowPath(profile)]: enough },
+      advice: `Keep keys for ${printQuantity(enough, 's')}.`,
     };
   },
 );
 
 /**
- * Warns if a stated limit other than the dedup table's window, such as the inbox window, expires keys before the
- * assumed resend delay. It is silent if a known delay also exceeds the window, because the fix for that finding
- * (`window.not-covered`) covers both.
+ * Warns if keys expire before the assumed resend delay. It is silent if a known delay also exceeds the window, because
+ * the fix for that finding (`window.not-covered`) covers both.
  */
 function checkAssumedResend(context: RuleContext): RuleResult | undefined {
   if (!hasUnknownResends(context.profile)) return undefined;
@@ -65,12 +67,12 @@ function checkAssumedResend(context: RuleContext): RuleResult | undefined {
   const enough = chooseWindow(context, []);
   const { advice, ...proposal } = usesWindow(about)
     ? adviseWindow(context, [])
-    : { fix: { [input]: enough }, advice: `Raise ${input} to ${printQuantity(enough, 's')}.` };
+    : { fix: { [input]: enough }, advice: `Raise ${nameOf(context.profile, input)} to ${printQuantity(enough, 's')}.` };
   return {
     about,
     level: 'warning',
     message: `Keys last ${printEstimate(window, 's')}, less than the assumed resend delay of ${printQuantity(delay, 's')}. A message that is resent after its key has expired is applied twice.`,
-    inputs: [input].filter(isInputPath),
+    inputs: [input, 'producer.upstreamHorizon'].filter(isInputPath),
     ...proposal,
     advice: `${advice} If resends end sooner, set producer.upstreamHorizon.`,
   };
@@ -81,7 +83,7 @@ export const dedupTableRules: readonly Rule[] = [
     id: 'window.resend-not-covered',
     level: 'failure',
     needsConsumer: true,
-    when: 'A resend can arrive after its key has left the dedup table, or a stated window of any design is below the assumed resend delay. If only the margin or an assumed delay is not covered, this is a warning.',
+    when: 'A resend can arrive after its key has left the dedup table, or the window of any design is below the assumed resend delay. If only the margin or an assumed delay is not covered, this is a warning.',
     why: 'A resend has a new offset, so only its key identifies it as a duplicate.',
     check: (context) => checkStatedLength(context) ?? checkAssumedResend(context),
   },
@@ -131,3 +133,7 @@ export const dedupTableRules: readonly Rule[] = [
     ),
   },
 ];
+
+/** Whether a finding says only that a window ends before the assumed resend. The plan then keeps that window. */
+export const restsOnAssumedResend = ({ rule, inputs = [] }: Finding, profile: Profile): boolean =>
+  rule === 'window.resend-not-covered' && inputs.includes('producer.upstreamHorizon') && hasUnknownResends(profile);

@@ -34,8 +34,8 @@ function isSettled({ inputs }: Profile, entry: UnreadEntry): boolean {
 
 function isNegligible({ profile, value }: DesignContext, { input, belowWindow }: UnreadEntry): boolean {
   // The life of a segment only lengthens a window that the planner chooses for an assumed replay.
-  if (input === 'source.segmentTime' || input === 'source.segmentBytes')
-    return !isOpen(profile, 'inbox.window') || profile.inputs.has('horizons.replay');
+  if (input === 'source.segmentTime') return !isOpen(profile, 'inbox.window') || profile.inputs.has('horizons.replay');
+  if (input === 'source.segmentBytes') return true;
   if (belowWindow === undefined) return false;
   const limit = parseQuantity(belowWindow, 's');
   return limit.ok && (value('window.effective') ?? 0) >= limit.value;

@@ -62,28 +62,39 @@ export const dedupTableFigures = cite(sections.dedupTable, {
     's',
     'when(narrowCheck.isUncleaned, window.uncleaned)',
   ),
+  'narrowCheck.assumedArrival': step(
+    'assumed resend with the delays on its way',
+    's',
+    'narrowCheck.assumedDelay + narrowCheck.transitDelay',
+  ),
+  // Cleanup waits for consumers and a TTL does not, so a TTL is as long as if the assumed delay were stated.
+  'narrowCheck.assumedWindow': step(
+    'window for the assumed resend',
+    's',
+    `memory.hasTtl ? ${withMargin('narrowCheck.assumedArrival')} : narrowCheck.assumedDelay`,
+  ),
   'narrowCheck.usualWindow': step(
     'window that the planner chooses',
     's',
-    'longest(narrowCheck.safeWindow, narrowCheck.assumedDelay)',
+    'longest(narrowCheck.safeWindow, either(narrowCheck.inboxWindow, narrowCheck.assumedWindow))',
   ),
   'narrowCheck.window': {
     label: 'dedup table: retention',
     unit: 's',
     expression:
       'ifGiven(source.partitions, either(narrowCheck.uncleanedWindow, inbox.shortWindow.length, narrowCheck.usualWindow))',
-    note: 'The stated window, or the longest delay with its margin. If the resend delay is unknown, at least the assumed one, which is usually 1 d.',
+    note: 'The stated window, or the longest delay with its margin. If the resend delay is unknown, at least the assumed 1 d. A TTL adds an outage and the margin to that day.',
   },
   'narrowCheck.assumedCovered': step(
     'assumed resend delay that the window covers',
     's',
-    'ifGiven(narrowCheck.assumedDelay, shortest(narrowCheck.assumedDelay + narrowCheck.transitDelay, narrowCheck.window))',
+    'ifGiven(narrowCheck.assumedDelay, shortest(either(narrowCheck.inboxWindow, narrowCheck.assumedArrival), narrowCheck.window))',
   ),
   'narrowCheck.required': {
     label: 'dedup table: longest delay',
     unit: 's',
     expression: 'longest(narrowCheck.leastWindow, narrowCheck.assumedCovered)',
-    note: 'A resend plus the delays on its way. An assumed resend counts as far as the window reaches, and for at least 10 min.',
+    note: 'A resend plus the delays on its way. An assumed resend counts as far as the window reaches.',
   },
   'narrowCheck.transitWindow': step('time in transit with its margin', 's', withMargin('narrowCheck.transitDelay')),
   'narrowCheck.retryWindow': step(

@@ -3,7 +3,6 @@ shared:
   - &topic-defaults
     - { path: source.retention, value: 7 d, fact: topic-retention }
     - { path: source.segmentTime, value: 7 d, fact: segments }
-    - { path: source.segmentBytes, value: 1 GiB, fact: segments }
     # The limits of the broker, for a profile that states something to compare with them.
     - { path: source.transactionalIdExpiration, value: 7 d, fact: id-expiration, onlyWith: [horizons.outage] }
     - { path: source.producerIdExpiration, value: 1 d, fact: id-expiration, onlyWith: [horizons.producerRetry] }

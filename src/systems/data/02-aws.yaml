@@ -527,6 +527,7 @@ systems:
     roles: [producer, source]
     hops: { hop1: left, hop2: left, hop3: left }
     boundary: Duplicates can arrive throughout the retry period and from archive replays.
+    traits: [dead-letters-last-14-days]
     defaults:
       source:
         - { path: source.kind, value: queue, fact: push-delivery }

@@ -20,6 +20,7 @@ shared:
       source: *sender-defaults
     costs: []
     designs: [at-least-once, keyed-inbox]
+    traits: [sends-webhooks]
     # The sender decides how long it waits.
     settingNames:
       source.lease: { name: the sender's response timeout, maximum: 0 }

@@ -50,6 +50,7 @@ systems:
         - { path: effect.idempotencyKeyWindow, value: 24 h, fact: key-window }
     window: { kind: time, scope: account, sliding: false, onByDefault: true, seconds: 86400 }
     guesses: [source.lease]
+    traits: [sends-webhooks]
     # The sender decides how long it waits.
     settingNames:
       source.lease: { name: the sender's response timeout, maximum: 0 }
