@@ -1,10 +1,14 @@
 import { printEstimate } from '../../units/index.ts';
 import { type Design, type DesignContext, oncePerDesign } from '../designs/design.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
 import type { Worksheet } from '../evaluation/worksheet.ts';
+import type { QuantityPath } from '../inputs/index.ts';
 import { GiB, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
-import { storeOf } from '../stores/index.ts';
+import type { Profile } from '../inputs/profile.ts';
+import { growsByItself, storeOf } from '../stores/index.ts';
+import { countShards } from '../tables/load-settings.ts';
 import { findTargetUtilization, findUtilization, prepareLoad, sizeLoadAtLimit } from './load.ts';
-import { statesDatabase, toMachine } from './machines.ts';
+import { findLargestMachine, largestVolume, statesDatabase, toMachine } from './machines.ts';
 import { findBottleneck, listUsage } from './usage.ts';
 
 /**
@@ -57,16 +61,30 @@ function limitInstance(context: DesignContext, design: Design, service: Service)
   return best;
 }
 
+/** The limit of one node, unless the profile states its own. A load model checks the disk of its store itself. */
+function limitNode(context: DesignContext, design: Design): SizeLimit | undefined {
+  const { profile, value } = context;
+  const [{ medium, load }, { read }] = [storeOf(profile), sizeLoadAtLimit(context, design)];
+  if (medium === 'memory' && !profile.inputs.has('inbox.memory'))
+    return limitBytes(read('provision.memoryBytes'), largestCache, 'RAM', 'the largest node');
+  if (medium !== 'disk' || load !== undefined || growsByItself(profile) || profile.inputs.has('inbox.freeDisk'))
+    return undefined;
+  const isState = findKeyPlace(profile, design) === 'state-store';
+  const bytes = isState
+    ? (value('narrowCheck.peakBytes') ?? 0) * read('provision.rehashFactor')
+    : read('provision.dataBytes');
+  return limitBytes(bytes / countShards(profile), largestVolume, 'disk', 'the largest volume');
+}
+
 function listLimits(context: DesignContext, design: Design): readonly (SizeLimit | undefined)[] {
   const { profile } = context;
   const service = profile.pricing?.service;
   const { read } = sizeLoadAtLimit(context, design);
   const memory = read('provision.memoryBytes');
   const isInMemory = storeOf(profile).medium === 'memory';
-  if (service === undefined)
-    return isInMemory && !profile.inputs.has('inbox.memory')
-      ? [limitBytes(memory, largestCache, 'RAM', 'the largest node')]
-      : [];
+  // A state store is on the job's own nodes, and not in the service that is priced.
+  const isBilled = findKeyPlace(profile, design) !== 'state-store';
+  if (service === undefined || !isBilled) return [limitNode(context, design)];
   if (statesDatabase(profile)) return [];
   const holder = `the largest size of ${service.id}`;
   const largest = Math.max(...service.instances.map((instance) => instance.memory)) * usableFraction(service);
@@ -81,7 +99,7 @@ function listLimits(context: DesignContext, design: Design): readonly (SizeLimit
 }
 
 /**
- * The tightest limit of the cloud service that the profile names, or else of the largest cache node. Undefined if no
+ * The tightest limit of the cloud service that the profile names, or else of the largest node. Undefined if no
  * limit is known.
  */
 export const findSizeLimit = oncePerDesign(
@@ -91,3 +109,9 @@ export const findSizeLimit = oncePerDesign(
       .filter(({ ratio }) => ratio >= 0)
       .toSorted((one, other) => other.ratio - one.ratio)[0],
 );
+
+/** The most that one node can have of an input in bytes. */
+export function findLargestAmount(profile: Profile, input: QuantityPath): number {
+  if (input !== 'inbox.memory') return input === 'inbox.freeDisk' ? largestVolume : Infinity;
+  return storeOf(profile).medium === 'memory' ? largestCache : findLargestMachine(profile).cache;
+}

@@ -1,6 +1,7 @@
 import { printEstimate, printQuantity, printSignificant } from '../../units/index.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, findKeyTable, hasTable, oncePerDesign } from '../designs/design.ts';
+import { hasDedupTable } from '../designs/index.ts';
 import { vocabulary } from '../formula/vocabulary.ts';
 import { memoizeBy } from '../inputs/memoize.ts';
 import { choice, quantity } from '../inputs/profile.ts';
@@ -158,7 +159,10 @@ const threshold: NonNullable<Check['threshold']> = {
 /** Whether the store takes the load: a failure at the optimistic estimate, and a warning at the pessimistic one. */
 export const listLoadChecks = memoizeBy((profile, design: Design): readonly Check[] => {
   const { load, medium } = storeOf(profile);
-  const isUsed = listStoredTables(profile, design).length > 0 || (load !== undefined && holdsEffect(profile));
+  const isUsed =
+    listStoredTables(profile, design).length > 0 ||
+    hasDedupTable(design) ||
+    (load !== undefined && holdsEffect(profile));
   if (!isUsed) return [];
   const isProducer = publishesOnly(profile);
   const order = isProducer ? 'outbox.key.order' : 'inbox.key.order';

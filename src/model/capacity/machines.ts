@@ -12,7 +12,7 @@ export interface Machine {
   readonly disk: number;
 }
 
-const largestVolume = 65_536 * GiB;
+export const largestVolume = 65_536 * GiB;
 
 const defineNode = (vcpus: number, iops: number, megabytes: number): Machine => ({
   name: 'a typical node',

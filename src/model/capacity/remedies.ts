@@ -26,6 +26,7 @@ import { type Change, type Check, type Choice, isExceeded, runCheck } from './ch
 import { listWorkloadChecks } from './checks.ts';
 import { chooseShorterWindow } from './covering-window.ts';
 import { defaultHeadroom } from './demand-figures.ts';
+import { findLargestAmount } from './largest-size.ts';
 import { roundCapacity } from './usual-values.ts';
 import { namePartition } from '../inputs/system.ts';
 
@@ -165,7 +166,21 @@ function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath
     unit === 'B' || unit === 'msg/s' || unit === 'B/s'
       ? [scaleAmount(context, check, input)].find((amount) => clears(profile, check, apply(amount)))
       : chooseCount(profile, check, input, apply);
-  return value === undefined ? undefined : describeChange(profile, input, value);
+  if (value === undefined) return undefined;
+  return value > findLargestAmount(profile, input)
+    ? divideAmount(profile, check, input, value)
+    : describeChange(profile, input, value);
+}
+
+/** Spreads memory or disk that no node has over shards. A warning is not worth that. */
+function divideAmount(profile: Profile, check: Check, input: QuantityPath, amount: number): Change | undefined {
+  const total = amount * countShards(profile);
+  // Rounding the share of a shard up must not exceed the node.
+  const shards = roundCapacity('provision.shards', (total * (1 + defaultHeadroom)) / findLargestAmount(profile, input));
+  const change = describeChange(profile, input, roundCapacity(input, total / shards));
+  return check.isAdvisory !== true && clears(profile, check, { [input]: change.value, 'provision.shards': shards })
+    ? { ...change, with: { 'provision.shards': shards }, text: `${shards} shards with ${change.text} each` }
+    : undefined;
 }
 
 /** Raises instances and partitions together. Each handler of a log needs a partition, so either alone may not help. */

@@ -75,7 +75,7 @@ export const tableCapacityRules: readonly Rule[] = [
       return {
         message: `The hot index does not fit: ${problem}, so {${misses}} of inserts must read a page ({${reads}}). That costs IOPS, and little throughput if the disk has them.`,
         related,
-        advice: `Provision the IOPS, ${findOwningLibrary(profile) ? '' : 'use a time-ordered key, partition the table by time, '}or increase memory to {${metric('hotBytes')}}.`,
+        advice: `Provision the IOPS, ${findOwningLibrary(profile) ? '' : 'use a time-ordered key, partition the table by time, '}or add memory.`,
       };
     },
   }),
