@@ -20,8 +20,8 @@ it.each([
   // Whole days would not cover the redrive.
   [`${queue}redrive: 100 h`, 'size <= 4.3 GB', 'window to 4 d 23 h'],
   // 396 MB per hour, with the expired rows
-  [`${log}resend-window: 1 d`, 'size <= 2 GB', 'resend-window to 5 h'],
-  [`${log}resend-window: 1 h`, 'vcpus <= 0.5', 'inbox.messagesPerTransaction to 10'],
+  [`${log}resend-delay: 10 min\nresend-window: 1 d`, 'size <= 2 GB', 'resend-window to 5 h'],
+  [`${log}resend-delay: 10 min\nresend-window: 1 h`, 'vcpus <= 0.5', 'inbox.messagesPerTransaction to 10'],
 ])('a failed budget has a fix that passes: %#', async (profile, budget, fix) => {
   expect(await findFix(profile, budget)).toBe(fix);
   const set = ['--set', fix.replace(' to ', '=')];
@@ -32,6 +32,7 @@ it.each([
 it.each([
   ['a window that misses redrives', queue, 'size <= 1 GB'],
   ['a window that misses resends', `${log}resend-delay: 6 h`, 'size <= 1 GB'],
+  ['a window below the assumed resend', `${log}resend-window: 1 d`, 'size <= 2 GB'],
   ['less of a window that is already too short', `${queue}window: 1 d`, 'size <= 500 MB'],
   ['less traffic', log, 'traffic.perSecond <= 500 msg/s'],
 ])('no fix proposes %s', async (_, profile, budget) => {
@@ -39,7 +40,7 @@ it.each([
 });
 
 it('a limit relative to the baseline has a fix too', async () => {
-  const base = `${log}resend-window: 1 d\nbudgets: [{ expression: size, baseline: +20% }]`;
+  const base = `${log}resend-delay: 10 min\nresend-window: 1 d\nbudgets: [{ expression: size, baseline: +20% }]`;
   const files = { 'base.yaml': base, 'a.yaml': base.replace('1000/s', '2000/s') };
   // Twice the rate fits in 1.2 times the size for 14.4 h.
   expect((await run(['check', 'a.yaml', '--baseline', 'base.yaml'], files)).stdout).toContain('resend-window to 14 h');

@@ -163,7 +163,7 @@ it('the chart shows every design of the comparison, including one whose window m
   const { text } = renderSizeChart(planned, answerOf(planned));
   // 2,000 msg/s × 150 B for 3 d, for 7 d and 1 d of a segment (an expired hour is below 1%), and for 1 d and a tenth; and 12 offsets.
   expect(stripTags({ text: /<ul.*<\/ul>/.exec(text)?.[0] ?? '' }).trim()).toBe(
-    'Inbox table, your 3 d 77.8 GB Hourly partitioned inbox 207 GB Stored offsets alone 1.8 kB Offsets + dedup table 28.5 GB',
+    'Inbox table, your 3 d 77.8 GB Hourly partitioned inbox 363 GB Stored offsets alone 1.8 kB Offsets + dedup table 28.5 GB',
   );
   expect(text.match(/<circle/g)).toHaveLength(3);
 });

@@ -3,14 +3,7 @@
 import { constants } from '../formula/constants.ts';
 import { cite } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
-import {
-  type DerivedInput,
-  flag,
-  isUnknown,
-  isUnlimited,
-  type Profile,
-  quantity,
-} from '../inputs/profile.ts';
+import { type DerivedInput, flag, isUnknown, isUnlimited, type Profile, quantity } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { isQueue } from './deliveries.ts';
 import { limit } from './redelivery.ts';
@@ -22,7 +15,8 @@ export const oldestRecordPaths = ['source.kind', 'source.retention', 'source.seg
 
 /** The metric `assumed.replay`, even if the profile limits replays. Undefined if it is not known. */
 export function findOldestRecord(profile: Profile): number | undefined {
-  const age = (quantity(profile, 'source.retention') ?? Number.NaN) + (quantity(profile, 'source.segmentTime') ?? Number.NaN);
+  const age =
+    (quantity(profile, 'source.retention') ?? Number.NaN) + (quantity(profile, 'source.segmentTime') ?? Number.NaN);
   return Number.isNaN(age) ? undefined : Math.ceil(age / day) * day;
 }
 

@@ -5,11 +5,11 @@ import { type InputPath, isDuration, type QuantityPath } from '../inputs/index.t
 import { quantity } from '../inputs/profile.ts';
 import type { DesignContext, Crossing } from './design.ts';
 
-/** The delay at which a dedup table is as large as an inbox. */
+/** The delay at which a dedup table becomes too large for stored offsets. */
 export const keyTableCrossing = (input: InputPath): Crossing => ({
   input,
-  larger: 'narrowCheck.peakRows',
-  smaller: 'inbox.coveringRows',
+  larger: 'narrowCheck.peakBytes',
+  smaller: 'narrowCheck.limit',
 });
 
 /**

@@ -143,6 +143,9 @@ export const hasTable = ({ tables }: Design, wanted: TableRole): boolean => tabl
 
 export const hasPartitionedInbox = ({ tables }: Design): boolean => tables.includes(partitionedTable);
 
+/** Whether a design is an inbox whose keys are deleted or expire one by one. */
+export const isPlainInbox = (design: Design): boolean => hasTable(design, 'keys') && !hasPartitionedInbox(design);
+
 /** Whether `inbox.window` sets the retention of one of the design's tables. */
 export const usesWindow = ({ tables }: Design): boolean =>
   tables.some(({ bindings }) => bindings['window'] === 'window.requested');

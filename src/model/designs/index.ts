@@ -37,13 +37,15 @@ const mayNeedNoKeys = ({ profile, value }: DesignContext): boolean =>
   (resendsNothing(profile) !== undefined || (value('duplicates.producerRetry') ?? 0) > 0);
 /**
  * Whether broker transactions also need a dedup table in the stream processor's state store, to remove resends. If the
- * resend rate is unknown, a stated resend delay or an outbox counts as evidence that resends occur.
+ * resend rate is unknown, a stated resend delay or an outbox counts as evidence that resends occur. A job that states a
+ * window or a store has such a table already.
  */
 function needsStateStore({ profile, value }: DesignContext): boolean {
   if (choice(profile, 'effect.kind') !== 'broker-write') return false;
   const resends = value('duplicates.upstreamResend') ?? quantity(profile, 'producer.upstreamHorizon') ?? 0;
   const republishes = value('duplicates.outboxRelay') ?? Number(usesOutbox(profile));
-  return resends + republishes > 0 || isExplicit(profile, 'inbox.shortWindow.length');
+  const inputs = ['inbox.shortWindow.length', 'inbox.window', 'inbox.store'] as const;
+  return resends + republishes > 0 || inputs.some((path) => isExplicit(profile, path));
 }
 
 /**

@@ -56,6 +56,15 @@ export const selectionFigures = {
     note: 'Compared with inbox.small.bytes to decide whether a plain inbox table is enough.',
     source: 'inbox size, scaled to the longer window',
   },
+  'narrowCheck.limit': {
+    label: 'dedup table: largest size that is preferred to an inbox',
+    unit: 'B',
+    expression:
+      'ifGiven(source.partitions, smallDedupTable * inbox.plainBytes * longest(window.requested, window.advised, replay.withoutEnd) / window.requested)',
+    note: 'A quarter of the inbox, at its window or at the assumed replay if that is longer. A clearly lower bill overrides it.',
+    source: 'the size for which stored offsets are worth their code',
+    isIntermediate: true,
+  },
   'crash.inProgress': {
     label: 'messages in progress at a crash',
     unit: 'msg',

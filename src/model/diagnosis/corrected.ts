@@ -20,9 +20,9 @@ export function correctPlan(stated: Configuration, ranked: readonly Finding[]): 
   const changes = new Map<string, Correction>();
   let [configuration, findings] = [stated, ranked];
   for (let step = 0; step < mostFixes; step++) {
-    const next = findings.filter((finding) => !restsOnAssumedResend(finding, stated.context.profile)).find(
-      ({ level, basis, fix }) => fix !== undefined && (step === 0 || level === 'failure' || basis === 'stated'),
-    );
+    const next = findings
+      .filter((finding) => !restsOnAssumedResend(finding, stated.context.profile))
+      .find(({ level, basis, fix }) => fix !== undefined && (step === 0 || level === 'failure' || basis === 'stated'));
     const [option] = next?.fix?.options ?? [];
     if (option === undefined) break;
     for (const correction of option) changes.set(correction.input, correction);

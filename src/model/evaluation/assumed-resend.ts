@@ -72,7 +72,9 @@ export function findAssumedResend(
 ): (UncoveredDelay & Pick<KeyLimit, 'input'>) | undefined {
   const delay = assumeResendDelay(context.profile);
   if (delay === undefined || toleratesDuplicates(context.profile)) return undefined;
-  const [limit] = [findKeyLimit(context, design) ?? [], listDedupTableWindow(context, design)].flat().toSorted(bySeconds);
+  const [limit] = [findKeyLimit(context, design) ?? [], listDedupTableWindow(context, design)]
+    .flat()
+    .toSorted(bySeconds);
   // A limit of 0 means that all keys are cleared at once. Another rule reports that, so it is skipped here.
   if (limit === undefined || limit.seconds === 0 || limit.seconds >= delay) return undefined;
   const { id, label, cause } = delays.upstream;

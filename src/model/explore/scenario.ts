@@ -60,6 +60,11 @@ export class Scenario extends Variation {
     return (this.#choice ??= chooseDesigns(this.#context));
   }
 
+  /** Whether bills can decide the design. */
+  hasChallengers(): boolean {
+    return listChallengers(this.#context).length > 0;
+  }
+
   /** Whether a full plan would assume several source partitions, or raise a preset's count, such as cleanup workers. */
   assumesCounts(): boolean {
     const { selected } = this.#choose();
@@ -150,7 +155,7 @@ export function prepareScenarios(
   };
   return (...values) => {
     const unscaled = evaluate({}, values);
-    if (listChallengers(profile).length > 0 || unscaled.assumesCounts()) {
+    if (unscaled.hasChallengers() || unscaled.assumesCounts()) {
       // The assumed counts and the winning candidate vary with the values, so this scenario is not cached.
       const scenario = new Scenario(configure(unscaled.profile).context.profile, [], sheetOf);
       scenario.evaluate();

@@ -1,5 +1,5 @@
 // oxlint-disable-next-line no-restricted-imports -- The thresholds import nothing, so this makes no cycle.
-import { smallUniqueKey } from '../recommend/thresholds.ts';
+import { smallDedupTable, smallUniqueKey } from '../recommend/thresholds.ts';
 import { innodbConstants } from './innodb-constants.ts';
 import { loadConstants } from './load-constants.ts';
 import { type Constant, storeConstants } from './store-constants.ts';
@@ -29,6 +29,7 @@ export const constants = {
   },
   indexEntryOverhead: { value: 15, unit: 'B/row', note: 'header, row pointer and padding of a B-tree entry' },
   randomIndexFill: { value: 0.69, unit: 'share', note: 'mean fill of B-tree pages under random inserts, ln 2' },
+  smallDedupTable: { value: smallDedupTable, unit: 'share', note: 'size limit of a dedup table, relative to an inbox' },
   smallUniqueKey: { value: smallUniqueKey.bytes, unit: 'B', note: 'size limit of a small unique key' },
   smallUniqueKeyRate: { value: smallUniqueKey.insertRate, unit: 'row/s', note: 'insert limit of a small unique key' },
   weekdayFactor: {

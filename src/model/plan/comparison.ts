@@ -4,7 +4,8 @@ import { type Design, findKeyTable, hasTable, haveSameTables, listOwnTables, use
 import { designOf, hasDedupTable } from '../designs/index.ts';
 import { exceededSmallLimit } from '../designs/crossings.ts';
 import { isOpen } from '../inputs/profile.ts';
-import { findPlainInbox, listBaselines } from '../recommend/alternative.ts';
+import { listBaselines } from '../recommend/alternative.ts';
+import { findPlainInbox } from '../recommend/overhead.ts';
 import { batchInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Miss } from '../results/summary.ts';

@@ -25,7 +25,8 @@ import { limitsResends } from '../designs/warehouse.ts';
 import { contextOf, evaluateWith } from '../evaluation/evaluation.ts';
 import { constants } from '../formula/constants.ts';
 import { findOwningLibrary, flag, isOpen, applies } from '../inputs/profile.ts';
-import { findPlainInbox, isInboxEnough } from '../recommend/alternative.ts';
+import { isInboxEnough } from '../recommend/alternative.ts';
+import { findPlainInbox } from '../recommend/overhead.ts';
 import { reconfigure } from '../recommend/decision.ts';
 import { shortResendDelay } from '../recommend/thresholds.ts';
 import type { Plan } from '../results/plan.ts';
@@ -45,10 +46,18 @@ import { type Suggestion, suggestValues } from './suggestion.ts';
  * - unique-key: whether the inserted rows already have a unique key on the event's id.
  * - cheaper-row: whether the service can change its design for a cheaper one.
  * - stable-event-time: whether a resend keeps its event time, which time partitions need.
+ * - state-store: whether a job that publishes gets resends, which only a state store detects.
  * - resend-delay, replay, redrive: how late such a duplicate can arrive.
  */
 export type OpenFact =
-  'provider-key' | 'unique-key' | 'cheaper-row' | 'resend-delay' | 'stable-event-time' | 'replay' | 'redrive';
+  | 'provider-key'
+  | 'unique-key'
+  | 'cheaper-row'
+  | 'state-store'
+  | 'resend-delay'
+  | 'stable-event-time'
+  | 'replay'
+  | 'redrive';
 
 /** A fact to ask about, the input values of one possible answer, and the outcome of planning with them. */
 export interface Question extends Suggestion {
@@ -184,6 +193,13 @@ function askForResendDelay(subject: Subject): Question | undefined {
     const question = ask(subject, 'resend-delay', { 'producer.upstreamHorizon': shortResendDelay });
     return question && { ...question, ...tryLateResends(subject) };
   }
+  if (toBuild.design.id === 'broker-transactions')
+    return ask(
+      subject,
+      'state-store',
+      { 'producer.upstreamHorizon': constants.assumedResendDelay.value },
+      ({ design }) => hasDedupTable(design),
+    );
   const context = contextOf(profile);
   if (!limitsResends(context) || toBuild.design.tables.length > 0 || !isOpen(profile, 'inbox.window')) return undefined;
   const answer = { 'producer.upstreamHorizon': SECONDS.hour };
@@ -245,16 +261,22 @@ function askForRedrive(subject: Subject): Question | undefined {
   return askAboutWindow(subject, 'redrive', { [input]: longer }) ?? shorter;
 }
 
-/** In order of priority: the delay that the design rests on, facts that change the design, and savings. */
-const rankedQuestions = [
-  askForResendDelay,
-  askForProviderKey,
-  askForUniqueKey,
-  askForEventTime,
-  askForCheaperRow,
-  askForReplay,
-  askForRedrive,
-];
+/** The questions about a fact that the design rests on, in order of priority. */
+const decisiveQuestions = [askForUniqueKey, askForResendDelay, askForProviderKey];
+
+/** The questions whose answer can save. Without bills to compare, they too are in order of priority. */
+const savingQuestions = [askForEventTime, askForCheaperRow, askForReplay, askForRedrive];
+
+function chooseQuestion(subject: Subject): Question | undefined {
+  for (const askFor of decisiveQuestions) {
+    const question = askFor(subject);
+    if (question !== undefined) return question;
+  }
+  const estimate = ({ outcome }: Question): number => estimateRowBill(outcome) ?? Infinity;
+  return savingQuestions
+    .flatMap((askFor) => askFor(subject) ?? [])
+    .toSorted((one, other) => estimate(one) - estimate(other) || 0)[0];
+}
 
 /** A question is urgent if its answer saves more than this fraction of the bill, and this many USD per month. */
 const highStakes = { fraction: 0.5, amount: 1000 };
@@ -271,7 +293,7 @@ function priceQuestion(question: Question, toBuild: ComparedDesign): PricedQuest
 }
 
 /**
- * The first question that applies. If a library owns the inbox or the plan has a fix, only the window can still change,
+ * The fact that the design rests on, or else the one that saves most. If a library owns the inbox or the plan has a fix, only the window can still change,
  * so only the redrive question is tried.
  */
 export function findQuestion(stated: Plan, comparison: DesignComparison): PricedQuestion | undefined {
@@ -279,9 +301,6 @@ export function findQuestion(stated: Plan, comparison: DesignComparison): Priced
   if (!stated.figures.has('traffic.perSecond') || toBuild?.design.key !== stated.selected.key) return undefined;
   const subject = { stated, toBuild, rivals: listRivals(comparison), load };
   const isOpenToAll = stated.corrected === undefined && findOwningLibrary(stated.profile) === undefined;
-  for (const askFor of isOpenToAll ? rankedQuestions : [askForRedrive]) {
-    const question = askFor(subject);
-    if (question !== undefined) return priceQuestion(question, toBuild);
-  }
-  return undefined;
+  const question = isOpenToAll ? chooseQuestion(subject) : askForRedrive(subject);
+  return question && priceQuestion(question, toBuild);
 }

@@ -2,7 +2,7 @@ import { nameChoice } from '../designs/choices.ts';
 import { hasProviderKey } from '../designs/condition.ts';
 import { hasTable, haveSameTables } from '../designs/design.ts';
 import { designs, hasDedupTable } from '../designs/index.ts';
-import { findPlainInbox } from '../recommend/alternative.ts';
+import { findPlainInbox } from '../recommend/overhead.ts';
 import { type ComparedDesign, createSide, measureRow, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { isClearlyCheaper, needsFarLess, readExpense } from './expense.ts';

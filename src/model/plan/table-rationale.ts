@@ -40,11 +40,14 @@ const crashBetweenWrites =
 const withoutKeys =
   'Offsets alone apply a message twice if it is published twice, as after a producer restart. If that can happen, set producer.upstreamHorizon to add a dedup table.';
 
-/** Without a rate, the summary has no figures by which to compare the two designs. */
-const weighWithoutRate = ({ value }: DesignContext): string | undefined =>
-  value('traffic.perSecond') === undefined
+/** The reason for stored offsets with a dedup table, where the figures of the two designs do not give it. */
+function weighDedupTable({ profile, value }: DesignContext, design: Design): string | undefined {
+  if (hasSeparateKeys(profile, design))
+    return `Offsets commit with your writes and catch every replay, so only resends depend on the keys in ${storeName(profile)}.`;
+  return value('traffic.perSecond') === undefined
     ? 'An inbox table needs less code, but keeps each id for as long as a replay can go back. Offsets catch every replay, so ids are kept only for resends.'
     : undefined;
+}
 
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
@@ -63,7 +66,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ...when(isIdempotent, retries),
       keys,
     ],
-    reason: weighUniqueKey(context, design) ?? (hasKeys ? weighWithoutRate(context) : withoutKeys),
+    reason: weighUniqueKey(context, design) ?? (hasKeys ? weighDedupTable(context, design) : withoutKeys),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${describeRowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
       ...when(
@@ -199,16 +202,14 @@ function weighInbox(context: DesignContext, design: Design, method: CleanupMetho
     return 'A stored offset cannot commit together with writes to other partitions of this database.';
   const objection = designs.storedPosition.objection?.(context.profile);
   if (objection !== undefined) return objection;
-  if (!canRun(context, designs.storedPosition))
-    return storeOf(context.profile).scripts === true
-      ? 'The script could also store the offset, so that keys need not outlast a replay. The planner does not size that design.'
-      : 'Stored offsets cannot be used for this service.';
+  if (!canRun(context, designs.storedPosition)) return 'Stored offsets cannot be used for this service.';
   const isSmall = method !== 'drop-partitions' && exceededSmallLimit(context) === undefined;
   if (isSmall || context.value('traffic.perSecond') === undefined)
     return 'Stored offsets would need more code, and still a table for resends.';
-  // If stored offsets lost only on cost, give no reason, because the comparison table already shows their cost.
-  const isUnfit = compareDeployed(context, findOffsets(context), design)?.step !== 'cost';
-  return isUnfit ? explainInboxChoice(context, design, method)[0] : undefined;
+  if (compareDeployed(context, findOffsets(context), design)?.step !== 'cost')
+    return explainInboxChoice(context, design, method)[0];
+  // The comparison table shows what they cost.
+  return method === 'delete' ? 'Stored offsets would save too little for their code.' : undefined;
 }
 
 const findOffsets = ({ profile }: DesignContext): Design =>

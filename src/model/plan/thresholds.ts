@@ -167,12 +167,10 @@ function thresholdOf(
   const point = { input, value: Number(boundary.fails.toPrecision(digits)), side } as const;
   const planAt = (value: number): Configuration => reconfigure(context.profile, { [input]: value });
   // Most crossings change nothing. One choice of design shows that more cheaply than the two plans below.
-  if (
-    finding === undefined &&
-    listChallengers(context.profile).length === 0 &&
-    decide(evaluateWith(reopen(context.profile), { [input]: boundary.holds * marginFactor })) === design
-  )
-    return undefined;
+  if (finding === undefined) {
+    const past = evaluateWith(reopen(context.profile), { [input]: boundary.holds * marginFactor });
+    if (listChallengers(past).length === 0 && decide(past) === design) return undefined;
+  }
   const [within, beyond] = [planAt(boundary.fails / marginFactor), planAt(boundary.holds * marginFactor)];
   // If the design already differs before this crossing, it changed at a nearer threshold.
   if (within.choice.recommended !== design) return undefined;

@@ -1,14 +1,10 @@
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasTable, usesWindow } from '../designs/design.ts';
-import { designs } from '../designs/index.ts';
+import { designs, hasDedupTable } from '../designs/index.ts';
 import { exceededSmallLimit } from '../designs/crossings.ts';
-import { findOwningLibrary, isUserEntered, type Profile } from '../inputs/profile.ts';
-import { storeOf } from '../stores/index.ts';
+import { findOwningLibrary, isUserEntered } from '../inputs/profile.ts';
 import { failsAt, suitsLibrary } from './criteria.ts';
-
-/** The simplest inbox for the store: with a TTL if the store expires keys itself, otherwise with a delete job. */
-export const findPlainInbox = (profile: Profile): Design =>
-  storeOf(profile).ttl === undefined ? designs.keyedInbox : designs.keyedInboxExpiring;
+import { findPlainInbox } from './overhead.ts';
 
 export const canRun = (context: DesignContext, design: Design): boolean =>
   suitsLibrary(context.profile, design) && !design.conditions(context).some(failsAt('possible'));
@@ -24,7 +20,7 @@ export function listBaselines(context: DesignContext, own: readonly Design[]): r
   const inbox = findPlainInbox(profile);
   const hasRival = own.some((design) => hasTable(design, 'keys') || hasTable(design, 'offsets'));
   const isAsked =
-    !own.some(usesWindow) &&
+    !own.some((design) => usesWindow(design) || hasDedupTable(design)) &&
     (isUserEntered(profile.inputs.get('inbox.window')) || isUserEntered(profile.inputs.get('inbox.rowSize')));
   if (!hasRival && !isAsked) return [];
   return [inbox, designs.storedPosition].filter((design) => (isAsked && design === inbox) || canRun(context, design));
@@ -32,4 +28,6 @@ export function listBaselines(context: DesignContext, own: readonly Design[]): r
 
 /** Whether a plain inbox is small, and so a reasonable choice although another design is recommended. */
 export const isInboxEnough = (context: DesignContext, recommended: Design): boolean =>
-  hasTable(recommended, 'offsets') && exceededSmallLimit(context) === undefined;
+  hasTable(recommended, 'offsets') &&
+  context.profile.challenger === undefined &&
+  exceededSmallLimit(context) === undefined;

@@ -1,10 +1,11 @@
 // Compares a challenger with the leader of the decision, once both are sized.
-import { listFailedChecks } from '../capacity/checks.ts';
+import { isExceeded } from '../capacity/check.ts';
+import { listFailedChecks, listStoreChecks } from '../capacity/checks.ts';
 import { replaysWithoutEnd } from '../delivery/oldest-messages.ts';
 import { exceededSmallLimit } from '../designs/crossings.ts';
-import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import { type Design, type DesignContext, hasPartitionedInbox, hasTable, isPlainInbox } from '../designs/design.ts';
 import { clearlyBelow } from './clear-saving.ts';
-import { estimateBill } from './price.ts';
+import { canPricesDecide, estimateBill } from './price.ts';
 
 /** A design with the batch size, shards and partition interval that it gets. */
 export interface Deployed {
@@ -12,7 +13,11 @@ export interface Deployed {
   readonly design: Design;
 }
 
-const fits = ({ context, design }: Deployed): boolean => listFailedChecks(context, design).length === 0;
+/** 0 if a design fits its store, 1 if it needs more than the store has to run well, and 2 if it cannot run. */
+function rateStrain({ context, design }: Deployed): number {
+  if (listFailedChecks(context, design).length > 0) return 2;
+  return Number(listStoreChecks(context.profile, design).some((check) => isExceeded(context, check)));
+}
 
 export const coversDelays = ({ context, design }: Deployed): boolean =>
   !design.conditions(context).some(({ step, holds }) => step === 'sizing' && holds === false);
@@ -24,13 +29,18 @@ function isLessSafe(own: Deployed, leader: Deployed): boolean {
 }
 
 /**
- * Whether a challenger replaces the leader. It must be as safe, and either be the only one that fits the store or have
- * a clearly lower bill. Without a price, it replaces an inbox that is not small.
+ * Whether a challenger replaces the leader. It must be as safe, and either fit the store better or have a clearly lower
+ * bill. Without a price, time partitions replace an inbox that is not small.
  */
 export function beatsLeader(own: Deployed, leader: Deployed): boolean {
   if (isLessSafe(own, leader)) return false;
-  if (fits(own) !== fits(leader)) return fits(own);
-  const [bill, other] = [own, leader].map(({ context, design }) => estimateBill(context, design));
+  const relief = rateStrain(leader) - rateStrain(own);
+  if (relief !== 0) return relief > 0;
+  const [bill, other] = canPricesDecide(leader.context.profile)
+    ? [own, leader].map(({ context, design }) => estimateBill(context, design))
+    : [];
   if (bill !== undefined && other !== undefined && bill < Infinity) return bill <= clearlyBelow(other, 'bill');
-  return hasTable(leader.design, 'keys') && exceededSmallLimit(leader.context) !== undefined;
+  return (
+    hasPartitionedInbox(own.design) && isPlainInbox(leader.design) && exceededSmallLimit(leader.context) !== undefined
+  );
 }

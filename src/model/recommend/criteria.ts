@@ -1,25 +1,22 @@
 // The criteria by which the planner rejects designs until it can recommend one. In a reason, `{id}` is a placeholder
 // for the value of a metric or input.
-import { type Check, listNeeded, makesInfeasible, runCheck } from '../capacity/check.ts';
+import { listNeeded, makesInfeasible, runCheck } from '../capacity/check.ts';
 import { listStoreChecks } from '../capacity/checks.ts';
-import { listLoadChecks } from '../capacity/load-checks.ts';
-import { statesDatabase } from '../capacity/machines.ts';
 import { duplicateCauses } from '../delivery/delays.ts';
 import { listDesignsNamed } from '../designs/choices.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, findKeyTable, hasTable } from '../designs/design.ts';
+import { type Design, type DesignContext, hasTable, isPlainInbox } from '../designs/design.ts';
 import { explainUnguarded } from '../designs/second-effect.ts';
 import { exceededSmallLimit } from '../designs/crossings.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { lowerFirst } from '../inputs/template.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
-import { storeName, storeOf } from '../stores/index.ts';
+import { storeName } from '../stores/index.ts';
 import { findStatedLayout } from '../tables/inbox.ts';
-import { cleanupOf } from '../tables/table.ts';
-import { clearlyBelow } from './clear-saving.ts';
+import { findChallenger } from './candidates.ts';
 import { guaranteeOf, unhandledCauses, weaknessOf } from './guarantee.ts';
-import { bytesPerWriteUnit } from './thresholds.ts';
+import { findOverload, isDedupTableSmall, isInboxSmall, outwritesInbox } from './overhead.ts';
 
 /** A design with its conditions, evaluated for one profile. */
 export interface CheckedDesign {
@@ -174,70 +171,23 @@ const fits: Criterion = {
   },
 };
 
-/** The price of writes per second plus storage, in write units. A transactional write of a small item takes two. */
-const weighItems = (writes: number, bytes = 0): number => 2 * writes + bytes / bytesPerWriteUnit;
-
 /**
- * Whether a dedup table costs about as much as an inbox, in a store that bills each write, such as DynamoDB. If every
- * message is checked, the dedup table saves only storage, which is seldom much of the bill. Batching does not change
- * that.
+ * 0 for a design that is cheap enough: a small inbox, a dedup table that is far smaller than an inbox, or one that has
+ * won by its bill. If none is, an inbox of any size is preferred, because stored offsets need more code and a unique key
+ * grows for ever.
  */
-export function costsLikeInbox({ profile, value }: DesignContext): boolean {
-  if (storeOf(profile).medium !== 'items') return false;
-  const dedupTable = weighItems(value('narrowCheck.writesPerSecond') ?? 0, value('narrowCheck.peakBytes'));
-  const inbox = weighItems(
-    value('expiringTable.writesPerSecond') ?? Infinity,
-    value('inbox.coveringBytes') ?? Infinity,
-  );
-  return value('narrowCheck.share') === 1 && dedupTable >= clearlyBelow(inbox);
-}
-
-/**
- * Whether stored offsets with a dedup table lose to an inbox with a TTL, which has one write per message and no cleanup
- * job. They lose if the inbox writes clearly less, or if `costsLikeInbox` holds.
- */
-function outwritesInbox(context: DesignContext): boolean {
+function rateOverhead(context: DesignContext, design: Design): number {
   const { profile, value } = context;
-  if (storeOf(profile).ttl === undefined) return false;
-  const writes = (value('position.updatesPerSecond') ?? 0) + (value('narrowCheck.writesPerSecond') ?? 0);
-  return clearlyBelow(writes) >= (value('expiringTable.writesPerSecond') ?? Infinity) || costsLikeInbox(context);
-}
-
-/**
- * The first load check that the design fails on the user's own database, if the profile states its vCPUs or IOPS. The
- * limits in `inbox.small.*` assume spare capacity, so even a small inbox can overload that database.
- */
-function findOverload(context: DesignContext, design: Design): Check | undefined {
-  const { profile } = context;
-  return statesDatabase(profile)
-    ? listLoadChecks(profile, design).find((check) => makesInfeasible(context, check))
-    : undefined;
-}
-
-/**
- * An inbox that removes rows one by one is cheap enough while it is small and does not overload the database. A dedup
- * table is a second table next to the offsets, so it must hold fewer rows than an inbox would.
- */
-function isCheapEnough(context: DesignContext, design: Design): boolean {
-  const { profile, value } = context;
-  if (design.hasUniqueRow) return (value('uniqueKey.bytes') ?? 0) <= (value('uniqueKey.limit') ?? Infinity);
-  const table = findKeyTable(design);
-  if (table?.role === 'keys') {
-    const cleanup = cleanupOf(profile, table);
-    return (
-      cleanup === 'drop-partitions' ||
-      (!exceededSmallLimit(context) && !findOverload(context, design)) ||
-      (cleanup === 'ttl' && outwritesInbox(context))
-    );
-  }
-  if (table?.role !== 'dedup-table') return true;
-  return !outwritesInbox(context) && (value('narrowCheck.peakRows') ?? 0) < (value('inbox.coveringRows') ?? Infinity);
+  if (design.hasUniqueRow) return (value('uniqueKey.bytes') ?? 0) <= (value('uniqueKey.limit') ?? Infinity) ? 0 : 3;
+  const winner = findChallenger(profile);
+  if (winner?.includes(design) && winner.appliesTo(context)) return 0;
+  if (isPlainInbox(design)) return isInboxSmall(context) || outwritesInbox(context) ? 0 : 1;
+  return hasTable(design, 'dedup-table') && (outwritesInbox(context) || !isDedupTableSmall(context)) ? 2 : 0;
 }
 
 const cheapEnough: Criterion = {
   step: 'cost',
-  // A unique key that is too large grows for ever, so it also loses to a table that is too large.
-  penalty: (context, { design }) => (isCheapEnough(context, design) ? 0 : design.hasUniqueRow ? 2 : 1),
+  penalty: (context, { design }) => rateOverhead(context, design),
   explain: (context, { design }) => {
     if (design.hasUniqueRow) {
       const size = context.profile.inputs.has('inbox.rowRetention')
@@ -258,8 +208,9 @@ const cheapEnough: Criterion = {
     }
     if (hasTable(design, 'dedup-table')) {
       return {
-        reason: 'The dedup table would hold {narrowCheck.peakRows}, no fewer than an inbox ({inbox.coveringRows}).',
-        ...evidenceOf(context, 'narrowCheck.peakRows', context.value('inbox.coveringRows')),
+        reason:
+          'The dedup table would take {narrowCheck.peakBytes}. Its code pays only up to {narrowCheck.limit}, a quarter of an inbox.',
+        ...evidenceOf(context, 'narrowCheck.peakBytes', context.value('narrowCheck.limit')),
       };
     }
     const exceeded = exceededSmallLimit(context);

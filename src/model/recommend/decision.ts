@@ -1,23 +1,37 @@
 // The decision: size each candidate, keep the best, and then size the design that the profile states, if there is one.
 // `candidates.ts` lists the candidates, `criteria.ts` ranks the designs of one, and `thresholds.ts` has the numbers.
-import type { Design } from '../designs/design.ts';
-import type { Profile, Values } from '../inputs/profile.ts';
+import { type Design, hasTable, isPlainInbox } from '../designs/design.ts';
+import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
 import { listChallengers } from './candidates.ts';
 import { chooseDesigns, type ChooseDesigns, recommendDesign, selectOnly } from './choice.ts';
-import { beatsLeader } from './contest.ts';
+import { beatsLeader, type Deployed } from './contest.ts';
 import { reopen, restate } from './restate.ts';
 import { type Configuration, size, toDeployed } from './sizing.ts';
 
 const chooseRecommended: ChooseDesigns = (context) => selectOnly(recommendDesign(context));
 
-/** @param first the sized candidate that consists of the designs without a challenger */
+/** Stored offsets catch every replay, so the inbox that they are compared with has a window that covers one. */
+function coverReplays({ context, design }: Deployed): Deployed {
+  const [window = Infinity, needed = 0] = [context.value('window.requested'), context.value('window.advised')];
+  return isPlainInbox(design) && window < needed
+    ? toDeployed(configureFor(withValues(context.profile, { 'inbox.window': needed }), design))
+    : { context, design };
+}
+
+function prepareContest(own: Configuration, leader: Configuration): readonly [Deployed, Deployed] {
+  const [one, other] = [toDeployed(own), toDeployed(leader)];
+  const hasOffsets = hasTable(one.design, 'offsets') || hasTable(other.design, 'offsets');
+  return hasOffsets ? [coverReplays(one), coverReplays(other)] : [one, other];
+}
+
+/** @param first the sized design that the criteria choose by themselves */
 function rankCandidates(open: Profile, first: Configuration): Configuration {
   let leader = first;
-  for (const { name, includes, competesWith } of listChallengers(open)) {
-    if (!competesWith(leader.choice.selected)) continue;
+  for (const { name, includes, competesWith } of listChallengers(first.context)) {
+    if (!competesWith(leader.choice.selected) || includes(first.choice.selected)) continue;
     const sized = size({ ...open, challenger: name }, chooseRecommended);
-    if (includes(sized.choice.selected) && beatsLeader(toDeployed(sized), toDeployed(leader))) leader = sized;
+    if (includes(sized.choice.selected) && beatsLeader(...prepareContest(sized, leader))) leader = sized;
   }
   return leader;
 }

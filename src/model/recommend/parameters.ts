@@ -18,7 +18,7 @@ import { intervalInput } from '../tables/time-partitions.ts';
 import { keepsKeysForever } from '../tables/uncleaned.ts';
 import { designToBuild } from './choice.ts';
 import type { Configuration } from './sizing.ts';
-import { costsLikeInbox } from './criteria.ts';
+import { costsLikeInbox } from './overhead.ts';
 import { batchInput, isBusy, shardInput } from './scale.ts';
 import { namePartition } from '../inputs/system.ts';
 

@@ -2,6 +2,14 @@ import { quoteDesign } from '../cost/quote.ts';
 import { addListPrices } from '../cost/services.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
+import { isOpen, type Profile } from '../inputs/profile.ts';
+import { databaseOf } from '../stores/index.ts';
+
+/** Whether the dedup store has prices. One that only `--cost` has assumed has none that may decide a design. */
+export const canPricesDecide = (profile: Profile): boolean =>
+  (databaseOf(profile) !== undefined || !isOpen(profile, 'inbox.store')) &&
+  profile.inputs.has('workload.throughput') &&
+  addListPrices(profile) !== undefined;
 
 /**
  * The whole monthly bill with a design, at the profile's prices or else at the AWS list prices. Undefined if the store

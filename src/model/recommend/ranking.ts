@@ -6,10 +6,10 @@ import { contextOf } from '../evaluation/evaluation.ts';
 import type { Condition } from '../results/design.ts';
 import type { Rejection } from '../results/plan.ts';
 import { followsWindow, unshareWindow } from '../tables/shared-window.ts';
-import { challengers, listAdvisable } from './candidates.ts';
+import { type Challenger, findChallenger, listAdvisable, listChallengers } from './candidates.ts';
 import type { Deployed } from './contest.ts';
 import { type CheckedDesign, criteria, type Criterion, evidenceOf, explainCondition } from './criteria.ts';
-import { estimateBill } from './price.ts';
+import { canPricesDecide, estimateBill } from './price.ts';
 
 export const checkDesign = (context: DesignContext, design: Design): CheckedDesign => ({
   design,
@@ -67,22 +67,21 @@ function beats(context: DesignContext, checked: CheckedDesign, penalties: readon
   return false;
 }
 
-/** The bills of a rejected design and the recommended one, if only one is a challenger's, so that the bills decided. */
+/** The bills of a rejected design and the recommended one, if a contest between the two compared them. */
 function compareBills(
   { context, design }: Deployed,
   winner: Design,
   deploy: (design: Design) => DesignContext,
+  won: Challenger | undefined,
 ): string | undefined {
-  const challenger = challengers.findLast(
-    ({ includes, competesWith }) => includes(design) !== includes(winner) && [design, winner].every(competesWith),
-  );
-  if (challenger === undefined) return undefined;
+  const lost = listChallengers(context).find(({ includes, competesWith }) => includes(design) && competesWith(winner));
+  if (!canPricesDecide(context.profile) || (won?.competesWith(design) !== true && lost === undefined)) return undefined;
   const [own = Infinity, other = Infinity] = [estimateBill(context, design), estimateBill(deploy(winner), winner)];
   if (own + other === Infinity) return undefined;
   const prices = context.profile.pricing === undefined ? ' at AWS list prices' : '';
   const bills = `the monthly bill is ${printMoney(own)}${prices}, against ${printMoney(other)}`;
-  if (challenger.includes(design)) return `${challenger.name} are not clearly cheaper: ${bills}.`;
-  return own > other ? `Costs more: ${bills}.` : undefined;
+  if (won?.competesWith(design) && own > other) return `Costs more: ${bills}.`;
+  return lost && `${lost.name} are not clearly cheaper: ${bills}.`;
 }
 
 /**
@@ -110,9 +109,9 @@ export function rejectionOf(
   const objection = design.objection?.(context.profile);
   if (objection !== undefined) return { step: 'cost', reason: objection };
   const own = deploy(design);
-  const byBill = compareBills({ context: own, design }, winner.design, deploy);
+  const [won, excess] = [findChallenger(context.profile), findLost(own, true)?.explain(own, checked)];
+  const byBill = won || !excess ? compareBills({ context: own, design }, winner.design, deploy, won) : undefined;
   if (byBill !== undefined) return { step: 'cost', reason: byBill };
-  const excess = findLost(own, true)?.explain(own, checked);
   return {
     step: 'cost',
     ...(excess ?? { reason: design.drawback(own), ...evidenceOf(own, designFigure(design, 'bytes')) }),

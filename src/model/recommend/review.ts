@@ -8,7 +8,8 @@ import { findDeclaredTable, findUnconfirmedKey } from '../schema/declared-table.
 import { findPosition } from '../schema/message-key.ts';
 import { storeName } from '../stores/index.ts';
 import { findWindowInput, isCleanupUnknown } from '../tables/measured-window.ts';
-import { findPlainInbox, isInboxEnough } from './alternative.ts';
+import { isInboxEnough } from './alternative.ts';
+import { findPlainInbox } from './overhead.ts';
 import type { StatedDesign } from './choice.ts';
 import { checkDesign, rankDesign, rejectionOf } from './ranking.ts';
 import { compareDeployed } from './deployment.ts';

@@ -3,6 +3,9 @@
 /** The defaults of `inbox.small.*`. Within both, a plain inbox is preferred to designs with more parts. */
 export const smallInbox = { bytes: '100 GB', insertRate: '1000/s' } as const;
 
+/** Stored offsets are worth their code if their dedup table takes at most this fraction of an inbox. */
+export const smallDedupTable = 0.25;
+
 /**
  * A unique key on the inserted rows is preferred to an inbox while it adds at most this many bytes in 30 days, or the
  * service inserts at most this many rows per second.
@@ -34,3 +37,9 @@ export const hourlySaving = { fraction: 1 / 3, iops: 1000 } as const;
 
 /** The resend delay, in seconds, with which a summary shows what stating a short one would save. */
 export const shortResendDelay = 600;
+
+/** The multiples of a plan's shards that are offered if they are a clear saving. */
+export const shardFactors = [2, 4] as const;
+
+/** The bytes of a SHA-256 digest, which is offered in place of a long key. */
+export const digestBytes = 32;

@@ -20,15 +20,17 @@ export const unshareWindow = (profile: Profile): Profile =>
   followsWindow(profile) ? withValues(profile, { [dedupTableWindowPath]: undefined }) : profile;
 
 /**
- * Whether the source is a log, the keys are in a store other than the effect's database, and the planner chooses the
- * design. If the user states the design, that design determines which windows `window` sets.
+ * Whether the planner chooses the design for a log, and the keys are in a store of their own: the state store of a job
+ * that publishes, or one other than the effect's database. If the user states the design, that design determines which
+ * windows `window` sets.
  */
 const hasOwnStore = (profile: Profile): boolean =>
   choice(profile, 'source.kind') === 'log' &&
   !profile.inputs.has('design') &&
   !profile.inputs.has('practices.reliesOn') &&
-  (text(profile, 'inbox.store') ?? databaseOf(profile)?.id) !== databaseOf(profile)?.id &&
-  keysAreSeparate(profile);
+  (choice(profile, 'effect.kind') === 'broker-write' ||
+    ((text(profile, 'inbox.store') ?? databaseOf(profile)?.id) !== databaseOf(profile)?.id &&
+      keysAreSeparate(profile)));
 
 /**
  * Copies the user's `inbox.window` to the dedup table if `hasOwnStore` is true and the dedup table has no window of its

@@ -11,7 +11,7 @@ import {
   usesWindow,
   findLaterCall,
 } from '../../model/index.ts';
-import { joinWords, namePartition, sentenceCase } from '../../model/inputs.ts';
+import { constants, joinWords, namePartition, sentenceCase } from '../../model/inputs.ts';
 import { printArgument } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
@@ -105,11 +105,14 @@ const askAboutDelay = (question: string, input: string, asked: Asked): string =>
 function askAboutResends(asked: Asked): string {
   const { toBuild, otherwise, isUrgent, isBrief } = asked;
   const { design, reach, plan } = toBuild;
-  const origin = findResendWindow(plan.profile) === undefined ? 'is assumed' : 'follows from your window';
+  const origin =
+    findResendWindow(plan.profile) === undefined
+      ? `${printTime(constants.assumedResendDelay.value)} is assumed`
+      : `${printTime(reach.resends)} follows from your window`;
   const sentences = [
     `How late can a resend${isUrgent && !isBrief ? definition : ''} come?`,
     // For an inbox, the summary already says that the window is a guess, so that is not repeated here.
-    ...(usesWindow(design) ? [] : [`${printTime(reach.resends)} ${origin}.`]),
+    ...(usesWindow(design) ? [] : [`${origin}.`]),
     ...(otherwise && !isUrgent ? [`For ${printTime(otherwise.seconds)}, use ${nameAsAdvice(otherwise.design)}.`] : []),
   ];
   return askAboutDelay(sentences.join(' '), 'producer.upstreamHorizon', asked);
@@ -126,6 +129,10 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
     return `Does the provider accept an idempotency key? If it keeps one for ${period}, send it${results}${isBrief ? '' : ', so that a repeated call has no effect'}. Enter its own time, or none`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no other table",
+  'state-store': ({ values, outcome }) => {
+    const size = outcome.figures.size && ` of ${plainText(printExpense(outcome, 'size'))}`;
+    return `Can an event be published twice? If it comes again within ${printTime(values['producer.upstreamHorizon'])}, a state store${size ?? ''} catches it`;
+  },
   'cheaper-row': askAboutRow,
   'stable-event-time': askAboutRow,
   'resend-delay': askAboutResends,

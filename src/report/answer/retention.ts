@@ -144,7 +144,10 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
   if (id === 'replay')
     return `because a replay can go back by the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention} plus the life of a log segment`;
   const kept = inputNumber(profile, 'deadLetter.longestRetention');
-  const before = inputNumber(profile, 'deadLetter.before') > 0 ? '{source.retention} in the queue' : '{horizon.redelivery} of retries';
+  const before =
+    inputNumber(profile, 'deadLetter.before') > 0
+      ? '{source.retention} in the queue'
+      : '{horizon.redelivery} of retries';
   return kept < seconds
     ? `which covers ${before} plus up to ${printEstimate(kept, 's')} as a dead letter`
     : 'the longest that a dead letter can be kept';

@@ -103,7 +103,8 @@ function describeIdCleanup(plan: Plan): string {
   const method = cleanupOf(profile, dedupTable);
   // With a resend delay, the headline of the summary explains the window, so it is not explained here.
   const isDerived =
-    isOpen(profile, 'inbox.shortWindow.length') && !(inputNumber(profile, 'narrowCheck.upstreamDelay') > 0);
+    isOpen(profile, 'inbox.shortWindow.length') &&
+    !['upstreamDelay', 'assumedDelay'].some((name) => inputNumber(profile, `narrowCheck.${name}`) > 0);
   const isOfRelay = figures.get('narrowCheck.relayDelay')?.value === figures.get('narrowCheck.required')?.value;
   const origin = ` (${isOfRelay ? 'a relay outage' : 'retries and outages'} of {narrowCheck.required} plus a margin)`;
   const window = `{narrowCheck.window}${isDerived ? origin : ''}`;

@@ -15,9 +15,7 @@ import {
   hasTable,
   insertsRow,
   isPartitioned,
-  isQueue,
   isSimpler,
-  storeOf,
   type LoadMeasure,
   needsEventTime,
   measureOrderedIds,
@@ -230,12 +228,8 @@ export function listReasons(
     : weighed.length === 0
       ? `The planner would recommend: ${fixed.recommendation.name}.`
       : undefined;
-  // The reason is left to the longer reports in two cases. For offsets without a dedup table, it only explains a
-  // condition. For an inbox in a store with scripts (Redis) on a log, it describes a design that the planner does not
-  // size.
-  const isDetail = hasOffsets
-    ? !hasDedupTable(design)
-    : hasTable(design, 'keys') && storeOf(fixed.profile).scripts === true && !isQueue(fixed.profile);
+  // For offsets without a dedup table, the reason only explains a condition, so it is left to the longer reports.
+  const isDetail = hasOffsets && !hasDedupTable(design);
   // Shards are a large step to take without a reason. After a fix, the problem gives it.
   const shards =
     stated.corrected === undefined && design.key === fixed.selected.key

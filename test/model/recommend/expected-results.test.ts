@@ -27,7 +27,7 @@ const print = (values: Given) => renderText(plan(loadProfile({ values }))).repla
 test.each<[Given, object]>([
   [
     { ...kafka, throughput: '300/s', partitions: '12' },
-    { design: 'inbox-table', window: 12 * day },
+    { design: 'inbox-table', window: 14 * day },
   ],
   [kafka, { design: 'stored-offsets', window: day, batch: 1, bill: 556 }],
   [
@@ -67,14 +67,14 @@ describe('the assumed resend delay', () => {
 
   test.each<[Given, number]>([
     [{ window: '3h' }, 3 * hour],
-    [{ window: '1min' }, 720],
+    [{ window: '1min' }, 60],
     [{ window: '7d' }, day],
     [{ window: '7d', replay: '1d' }, day],
-    // A replay can reach 7 d and the 1.5 d in which a partition fills its segment.
-    [{ window: '9d' }, day],
-    [{ window: '10d' }, 10 * day],
-    [{ window: '10d', replay: '10d' }, day],
-    [{ window: '7d', 'source-retention': '3d' }, 7 * day],
+    // A replay can reach 7 d and the 7 d in which a segment stays open.
+    [{ window: '14d' }, day],
+    [{ window: '15d' }, 15 * day],
+    [{ window: '15d', replay: '15d' }, day],
+    [{ window: '11d', 'source-retention': '3d' }, 11 * day],
     [{ window: '10d', source: 'log' }, day],
     [{ window: '10d', 'resend-delay': '10min' }, 720],
     [{ window: '3d', design: 'stored-offsets' }, 3 * day],

@@ -34,7 +34,7 @@ test.each<[string, Given, string]>([
     'A cache for the keys alone would cost $23.36 a month, but they fit in one that you already run. Basis: Amazon ElastiCache, list prices',
   ],
   ['aws-elasticache', { 'cost.existing.instance': 'cache.r7g.16xlarge' }, 'they fit in your cache.r7g.16xlarge'],
-  ['aws-elasticache', { 'effect.system': 'redis' }, 'with replicas, all of it for dedup.'],
+  ['aws-elasticache', { 'effect.system': 'redis', design: 'inbox-table' }, 'with replicas, all of it for dedup.'],
   [
     'aws-elasticache-serverless',
     {},
