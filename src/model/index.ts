@@ -132,6 +132,7 @@ export {
   readExpense,
 } from './plan/expense.ts';
 export { clearBillSaving, type Measure } from './recommend/clear-saving.ts';
+export { listOffers, type Offer } from './plan/offers.ts';
 export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
 export { describeSecondEffect } from './plan/second-step.ts';
 export { findRival, measureUsualRival, listRivals } from './plan/rival.ts';

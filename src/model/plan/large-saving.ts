@@ -4,7 +4,7 @@ import { type Design, type DesignContext } from '../designs/design.ts';
 import { limitsResends } from '../designs/warehouse.ts';
 import { runRules, tryChange } from '../diagnosis/change.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
-import { flag, type Profile, quantity, type Values } from '../inputs/profile.ts';
+import { flag, type Profile, quantity } from '../inputs/profile.ts';
 import { clearlyBelow, matters, type Measure } from '../recommend/clear-saving.ts';
 import { configureFor } from '../recommend/decision.ts';
 import { batchInput } from '../recommend/scale.ts';
@@ -90,9 +90,9 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
 
 /**
  * Finds the change to the design to build that saves most, if any saving is large.
- * @param taken input values that the summary already suggests elsewhere. These inputs are not suggested again.
+ * @param taken the inputs that the summary already suggests elsewhere, which are not suggested again
  */
-export function findLargeSaving(comparison: DesignComparison, taken: Values = {}): LargeSaving | undefined {
+export function findLargeSaving(comparison: DesignComparison, taken: readonly string[] = []): LargeSaving | undefined {
   const { rows, toBuild: row, load } = comparison;
   if (row === undefined) return undefined;
   const { design, plan } = row;
@@ -105,7 +105,7 @@ export function findLargeSaving(comparison: DesignComparison, taken: Values = {}
   );
   if (design.tables.length === 0 || design.key !== plan.selected.key || !isWorthSearching) return undefined;
   const tried = listChanges(contextOf(plan.profile), design)
-    .filter((change) => isOffered(plan.profile, change) && !(change.input in taken))
+    .filter((change) => isOffered(plan.profile, change) && !taken.includes(change.input))
     .filter(({ input }) => input !== 'inbox.window' || !rows.some(({ isShortened }) => isShortened))
     .concat(listModes(plan.profile))
     .map((change) => ({ change, result: measureChanged(row, change) }));

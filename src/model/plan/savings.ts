@@ -3,7 +3,7 @@
 // the one that the report shows first.
 import { printExact } from '../../units/index.ts';
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
-import { applyChange, canRaise, countDelivered, findUsualBatch } from '../capacity/remedies.ts';
+import { applyChange } from '../capacity/remedies.ts';
 import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
 import { designOf } from '../designs/index.ts';
 import { type Outcome, runRules, tryChange } from '../diagnosis/change.ts';
@@ -21,12 +21,13 @@ import { choice, findOwningLibrary, isOpen, type Profile, quantity, text, type V
 import { reconfigure } from '../recommend/decision.ts';
 import { restate } from '../recommend/restate.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
-import { batchInput, canBatch } from '../recommend/scale.ts';
+import { batchInput } from '../recommend/scale.ts';
 import { allowsPartitions } from '../recommend/time-partitions.ts';
 import type { Saving, ServiceCost } from '../results/bill.ts';
 import type { Correction } from '../results/cure.ts';
 import { storeOf, findEngine, findStore, keysAreSeparate } from '../stores/index.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
+import { findLargerBatch } from './offers.ts';
 import { lacksKeyLoad } from './partial.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 
@@ -70,12 +71,8 @@ export function listChanges(context: DesignContext, design: Design): readonly Co
   if (allowsPartitions(profile) && table === dedupTable) {
     changes.push(proposeChange('inbox.shortWindow.retention', 'drop-partitions', 'Partition the dedup table by time'));
   }
-  const batch = Math.floor(Math.min(findUsualBatch(profile), countDelivered(profile)));
-  if (
-    canBatch(context, design) &&
-    canRaise(profile, 'inbox.messagesPerTransaction') &&
-    (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) < batch
-  ) {
+  const batch = findLargerBatch(profile, design);
+  if (batch !== undefined) {
     changes.push(proposeChange('inbox.messagesPerTransaction', batch, `Batch ${batch} messages per transaction`));
   }
   const window = chooseShorterWindow(context, true);

@@ -18,7 +18,7 @@ export const form = {
   merge: { label: 'MERGE' },
   outbox: { label: 'Outbox' },
   growth: { label: 'Growth' },
-  saving: { label: 'Saving', lines: 2 },
+  saving: { label: 'Saving' },
   library: { label: 'Library' },
   'safe-if': { label: 'Safe if', conditions: 3 },
   assumed: { label: 'Assumed', values: 2 },
@@ -36,13 +36,13 @@ export const form = {
 } as const;
 
 /**
- * The most lines of a summary. Problems, and the parts that answer something that the user supplied, are never cut and
- * do not count.
+ * The most lines of a summary. Problems, savings and the parts that answer something that the user supplied are never
+ * cut, and do not count.
  */
 export const mostLines = 42;
 
 /** If a summary is too long, these parts are shortened in this order. The comparison loses a row each time, and at last becomes a line. */
-export const weakestFirst = ['why', 'provision', 'saving', 'duplicates', 'size', 'assumed', 'size', 'size'] as const;
+export const weakestFirst = ['why', 'provision', 'duplicates', 'size', 'assumed', 'size', 'size'] as const;
 
 export type Topic = keyof typeof form;
 

@@ -12,6 +12,7 @@ import {
   type Gate,
   keepsOwnDesign,
   findRival,
+  listOffers,
   listTables,
   once,
   type Plan,
@@ -45,7 +46,7 @@ import {
   describeStatedMemory,
 } from './provision.ts';
 import { listRecommendations } from './recommendation.ts';
-import { describeSaving, describeShorterMerge } from './saving.ts';
+import { describeOffer, describeSaving, describeShorterMerge } from './saving.ts';
 import { describeMerge, describeOutbox, describeSizes } from './sizes.ts';
 import { listSteps, nameRemedies } from './steps.ts';
 import { listReasons } from './why.ts';
@@ -66,8 +67,8 @@ export interface FullAnswer extends Answer {
   readonly rows: readonly LabelledRow[];
   /** The alternative design that "Why" compares with. */
   readonly rival: ComparedDesign | undefined;
-  /** The input that "Saving" suggests changing. */
-  readonly savingInput: string | undefined;
+  /** The inputs that "Saving" suggests changing. */
+  readonly savingInputs: readonly string[];
   /** The ids of the requirements that the summary prints in full, so that the full report need not repeat them. */
   readonly quotedLimits: readonly string[];
   /** The conditions of "Safe if", before any are joined to fit a terminal. */
@@ -158,7 +159,13 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const table = tabulateDesigns(stated, fixed, comparison, depth, rival);
   const reasons = isKnown ? listReasons(stated, fixed, design, comparison, rival) : [];
   const why = selectFacts(reasons, depth, form.why.lines);
-  const saving = findLargeSaving(comparison, question?.row ? {} : question?.values);
+  const offers = listOffers(comparison, question?.outcome);
+  const offered = toBuild ? offers.map((offer) => describeOffer(offer, toBuild)) : [];
+  const offeredInputs = offers.flatMap(({ values }) => Object.keys(values));
+  const saving = findLargeSaving(comparison, [
+    ...offeredInputs,
+    ...Object.keys(question?.row ? {} : (question?.values ?? {})),
+  ]);
   const isSmall =
     table === undefined &&
     listTables(fixed.profile, designOf(fixed.selected)).filter((each) => each !== consumerOutboxTable).length === 1 &&
@@ -226,10 +233,10 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     afterFix('growth', (plan) =>
       summarizeGrowth(plan).map((text) => joinSentences([...owner.map((each) => each.text), text])),
     ),
-    withBrief(
-      labelLine('saving', omitUndefined([saving ? describeSaving(saving, fixed) : describeShorterMerge(fixed)])),
-      () => undefined,
-    ),
+    labelLine('saving', [
+      ...offered,
+      ...omitUndefined([saving ? describeSaving(saving, fixed) : describeShorterMerge(fixed)]),
+    ]),
     labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),
     ...caveats.parts,
     ...listNotes(stated, fixed, gate, depth),
@@ -244,7 +251,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     comparison,
     rows: table?.rows ?? (toBuild ? [{ ...toBuild, label: labelRow(toBuild) }] : []),
     rival,
-    savingInput: saving?.change.input,
+    savingInputs: [...offeredInputs, ...omitUndefined([saving?.change.input])],
     conditions: caveats.conditions,
     quotedLimits: [...conditions.quoted, ...caveats.quotedLimits],
     statedLimits: conditions.stated,

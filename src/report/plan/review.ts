@@ -63,7 +63,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
       'capacity',
       loadSection(fixed),
       growthSection(fixed),
-      costSection(fixed, answer.savingInput),
+      costSection(fixed, answer.savingInputs),
       servicesSection(fixed),
     ),
     ...describe(stated, 'reasons', findingsSection(stated), gate && budgetsSection(gate.budgets)),

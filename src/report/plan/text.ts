@@ -71,7 +71,7 @@ export function renderAnswer(
 const topics = Object.keys(form);
 
 const isCounted = ({ topic }: Part): boolean =>
-  topic !== 'problem' && topics.indexOf(topic) <= topics.indexOf('assumed');
+  topic !== 'problem' && topic !== 'saving' && topics.indexOf(topic) <= topics.indexOf('assumed');
 
 /** Renders each part only once. */
 function createRenderer(layout: Layout): PartRenderer {

@@ -21,13 +21,13 @@ export const nameService = ({ serviceName }: CostEstimate): string => serviceNam
 
 /**
  * The cost section for the selected design. Undefined if the plan has no priced service.
- * @param shown the input of the saving that the summary already suggests, so that it is not repeated here
+ * @param shown the inputs of the savings that the summary already suggests, so that they are not repeated here
  */
-export function costSection(plan: Plan, shown?: string): Section | undefined {
+export function costSection(plan: Plan, shown: readonly string[] = []): Section | undefined {
   const { cost } = plan;
   if (cost === undefined) return undefined;
   const { instance } = cost;
-  const saving = cost.saving?.input === shown ? undefined : cost.saving;
+  const saving = shown.includes(cost.saving?.input ?? '') ? undefined : cost.saving;
   const price = chooseHeadline(plan, cost);
   const remarks = omitUndefined([
     cost.problem,

@@ -1,0 +1,95 @@
+// No other flag gives a safe plan with a clearly lower bill, unless the summary names it or something as cheap.
+import { expect, test } from 'vitest';
+import { loadProfile, plan, type Plan, renderText } from '../../../src/index.ts';
+import { compareDesigns, countShards, listOffers, unprinted } from '../../../src/model/index.ts';
+import { readSummary } from '../../report/plan/summary-parts.ts';
+import { byEffort } from '../../effort.ts';
+import type { Given } from '../given.ts';
+import { Dice } from '../soundness/services.ts';
+import { routes } from './services.ts';
+
+const sources = [...new Set(routes.map(({ source = '' }) => source))];
+const stores: readonly Given[] = [
+  ...['postgres', 'mysql', 'aurora-postgres', 'dynamodb', 'redis'].map((database) => ({ database })),
+  { database: 'postgres', effect: 'insert' },
+  { store: 'redis', effect: 'call' },
+];
+
+const facts: readonly Given[] = [
+  {},
+  { 'stable-event-time': 'true' },
+  { 'resend-delay': '10min' },
+  { 'resend-delay': '3d' },
+  { 'resend-delay': 'none' },
+  { 'key-order': 'time-ordered' },
+  { peak: '3x' },
+  { window: '30d' },
+  { 'key-size': '500B' },
+];
+
+function drawService(seed: number, route: Given): Given {
+  const dice = new Dice(seed);
+  return { ...route, throughput: `${dice.between(100, 60_000)}/s`, ...dice.pick(facts), ...dice.pick(facts) };
+}
+
+const sampled = Array.from({ length: byEffort(5, 60) }, (_, seed) => {
+  const dice = new Dice(seed + 2 ** 40);
+  return drawService(seed, { source: dice.pick(['kafka', 'kafka', 'kinesis', 'sqs']), ...dice.pick(stores) });
+});
+const everyRoute = sources
+  .flatMap((source) => stores.map((store) => ({ source, ...store })))
+  .map((route, at) => drawService(1000 + at, route));
+const services = byEffort(sampled, [...sampled, ...everyRoute]);
+
+const planPriced = (values: Given) => plan(loadProfile({ values: { ...values, cost: 'aws' } }), unprinted);
+const readBill = ({ figures }: Plan) => figures.get('cost.total')?.value ?? Infinity;
+
+const listOtherFlags = ({ profile }: Plan): readonly Given[] => [
+  ...['inbox-table', 'time-partitioned-inbox', 'stored-offsets', 'stored-offsets-only', 'claim'].map((design) => ({
+    design,
+  })),
+  { design: 'time-partitioned-inbox', 'partition-interval': '1h' },
+  { design: 'stored-offsets', 'inbox.shortWindow.retention': 'drop-partitions' },
+  { 'inbox.messagesPerTransaction': '50' },
+  ...[2, 4].map((factor) => ({ 'provision.shards': String(factor * countShards(profile)) })),
+];
+
+/** The bills that a reader finds: in the rows that catch duplicates, in "Saving", and in a question about a design. */
+function listNamedBills(text: string): readonly number[] {
+  const { rows, lines } = readSummary(text);
+  const read = (label: string) => (lines.get(label) ?? []).join(' ');
+  const questions = ['Decide', 'Decide first'].map(read).filter((part) => /--design|--stable-event-time/.test(part));
+  return [...rows.filter((row) => !/\b(?:none|unsafe|unusable)\b/.test(row)), read('Saving'), ...questions]
+    .flatMap((part) => [...part.replaceAll(/\(\$[\d,.]+ without dedup\)/g, '').matchAll(/\$([\d,]+(?:\.\d+)?)/g)])
+    .map(([, amount = '']) => Number(amount.replaceAll(',', '')));
+}
+
+test.each(services)('no clear saving is hidden for %j', (values) => {
+  const planned = plan(loadProfile({ values: { ...values, cost: 'aws' } }));
+  const bill = readBill(planned);
+  const named = Math.min(...listNamedBills(renderText(planned)));
+  const hidden = listOtherFlags(planned)
+    .map((flags) => ({ flags, other: planPriced({ ...values, ...flags }) }))
+    .filter(({ other }) => planned.corrected === undefined && other.verdict.safe)
+    .map(({ flags, other }) => ({ flags, bill: Math.ceil(readBill(other)) }))
+    .filter((other) => other.bill <= Math.min(0.75 * bill, bill - 100) && other.bill < named);
+  expect({ bill, named, hidden }).toEqual({ bill, named, hidden: [] });
+});
+
+test.each(services)('an offer has the bill of its own plan, with or without --cost, for %j', (values) => {
+  const [priced, unpriced] = [{ ...values, cost: 'aws' }, values].map((each) =>
+    listOffers(compareDesigns(plan(loadProfile({ values: each }))), undefined),
+  );
+  const planned = planPriced(values);
+  const replanned = priced?.map((offer) => {
+    const flags = Object.entries(offer.values).map(([path, value]) => [
+      path,
+      `${value}${path === 'inbox.key.length' ? 'B' : ''}`,
+    ]);
+    const { 'key-size': key, ...others } = values;
+    const kept = offer.kind === 'digest' || key === undefined ? others : values;
+    return [readBill(planned), readBill(planPriced({ ...kept, ...Object.fromEntries(flags) }))];
+  });
+  expect(priced?.map(({ bills }) => bills)).toEqual(replanned);
+  expect(unpriced?.map(({ kind }) => kind)).toEqual(priced?.map(({ kind }) => kind));
+});
