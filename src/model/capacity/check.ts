@@ -72,6 +72,8 @@ export interface Check {
   readonly ifUnknown?: { readonly input: InputPath; readonly limit: string };
   /** The inputs that raise the capacity. */
   readonly raisedBy: readonly QuantityPath[];
+  /** The input of `raisedBy` that is suggested only if no other fix works. */
+  readonly lastResort?: QuantityPath;
   /** Inputs to suggest instead of `raisedBy`, if the profile's inbox or outbox library has settings for them. */
   readonly raisedInLibrary?: readonly QuantityPath[];
   /** Values of choice or boolean inputs that may make the check pass. Each is tested before it is suggested. */

@@ -5,6 +5,7 @@ import type { Design, DesignContext } from '../designs/design.ts';
 import { constants } from '../formula/constants.ts';
 import { memoize, memoizeBy } from '../inputs/memoize.ts';
 import { flag, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import { describeSetting } from '../inputs/setting-names.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { storeOf } from '../stores/index.ts';
 import type { Store } from '../stores/store.ts';
@@ -15,9 +16,11 @@ import { outboxTable } from '../tables/outbox.ts';
 import { sectionOf, type TableSpec } from '../tables/table.ts';
 import { type Change, type Check, makesInfeasible, type Terms } from './check.ts';
 import { listDeadlines } from './deadlines.ts';
+import { defaultHeadroom } from './demand-figures.ts';
 import { listStoredTables } from './demand.ts';
 import { listLoadChecks } from './load-checks.ts';
 import { findTargetUtilization, holdsEffect } from './load.ts';
+import { roundDurationDown } from './usual-values.ts';
 
 /** The threshold of a check on a rate: the sentences to print when the problem appears and when it clears. */
 const byThroughput = (subject: string, verb = 'keep'): NonNullable<Check['threshold']> => ({
@@ -33,9 +36,21 @@ const bySize = (table: TableSpec, subject: string, space: string): NonNullable<C
   clears: `The ${subject} fits in ${space}.`,
 });
 
+/** The cleanup interval at which runs of the present size keep up, with headroom. */
+function shortenInterval({ profile, value }: DesignContext, table: TableSpec, ceiling: ValueId): Change | undefined {
+  const input = `${sectionOf(table)}.retention.interval` as const;
+  const rowsPerRun = (value(ceiling) ?? 0) * (quantity(profile, input) ?? 0);
+  const needed = (value(metricOf(table, 'deletesPerSecond')) ?? Infinity) * (1 + defaultHeadroom);
+  const interval = roundDurationDown(rowsPerRun / needed);
+  if (interval === undefined) return undefined;
+  const text = describeSetting(profile, input, interval, '=') ?? `a cleanup run every ${printQuantity(interval, 's')}`;
+  return { input, value: interval, text };
+}
+
 /** The inbox and the outbox each have a delete job. */
 function checkCleanup(rule: RuleId, table: TableSpec, available: ValueId): Check {
   const [deletes, isOutbox] = [metricOf(table, 'deletesPerSecond'), table.role === 'outbox'];
+  const retention = `${sectionOf(table)}.retention` as const;
   return {
     rule,
     table,
@@ -43,11 +58,13 @@ function checkCleanup(rule: RuleId, table: TableSpec, available: ValueId): Check
     available,
     problem: () => `${isOutbox ? 'outbox ' : ''}cleanup deletes at most {${available}} while {${deletes}} are inserted`,
     ifUnknown: {
-      input: `${sectionOf(table)}.retention.batchTime`,
+      input: `${retention}.batchTime`,
       limit: `${isOutbox ? 'Outbox cleanup' : 'Cleanup'} can delete {${deletes}}`,
     },
-    raisedBy: [`${sectionOf(table)}.retention.workers`],
-    raisedInLibrary: [`${sectionOf(table)}.retention.batchesPerRun`, `${sectionOf(table)}.retention.batch`],
+    raisedBy: [`${retention}.batchesPerRun`, `${retention}.workers`],
+    lastResort: `${retention}.workers`,
+    raisedInLibrary: [`${retention}.batchesPerRun`, `${retention}.batch`],
+    resize: (context) => shortenInterval(context, table, available),
     threshold: byThroughput(`${isOutbox ? 'Outbox cleanup' : 'Cleanup'} ({${available}})`, 'keeps'),
   };
 }

@@ -216,6 +216,8 @@ const phrases: Readonly<Partial<Record<QuantityPath, (amount: string) => string>
   'producer.batchedCeiling': (rate) => `a quota of ${rate} in batches`,
   'producer.byteCeiling': (rate) => `a quota of ${rate}`,
   'outbox.relays': (count) => `${count} outbox relays`,
+  'outbox.retention.batchesPerRun': (count) => `up to ${count} delete statements per outbox cleanup run`,
+  'inbox.retention.batchesPerRun': (count) => `up to ${count} delete statements per cleanup run`,
   'outbox.retention.workers': (count) => `${count} outbox cleanup workers`,
   'inbox.retention.workers': (count) => `${count} cleanup workers`,
   'inbox.freeDisk': (size) => `${size} of free disk`,
@@ -286,12 +288,10 @@ export function findRemedies(context: DesignContext, check: Check): Remedies {
     (input) => resized === undefined || input !== 'provision.shards',
   );
   const raised = raisedBy.flatMap((input) => raiseCapacity(context, check, input) ?? []);
+  const all = [...(raised.length > 0 ? raised : raiseWithPartitions(context, check)), ...(resized ? [resized] : [])];
+  const preferred = all.filter(({ input }) => input !== check.lastResort);
   return {
-    changes: [
-      ...(raised.length > 0 ? raised : raiseWithPartitions(context, check)),
-      ...(resized ? [resized] : []),
-      ...shortenWindow(context, check),
-    ],
+    changes: [...(preferred.length > 0 ? preferred : all), ...shortenWindow(context, check)],
     choices: (check.switches ?? []).filter(
       ({ input, value }) => applies(profile, input) && clears(profile, check, { [input]: value }),
     ),

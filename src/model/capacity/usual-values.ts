@@ -13,6 +13,9 @@ const timeouts = [1, 2, 5, 10, 20, 30]
 /** Up to a duration that people configure. */
 export const roundDuration = (seconds: number): number => findStep(timeouts, seconds) ?? Math.ceil(seconds / day) * day;
 
+/** Down to a duration that people configure. Undefined below the shortest. */
+export const roundDurationDown = (seconds: number): number | undefined => timeouts.findLast((step) => step <= seconds);
+
 /** Up to a number such as 150, 400 or 2,500. */
 export function roundAmount(least: number): number {
   const power = 10 ** Math.floor(Math.log10(least));

@@ -2,13 +2,29 @@ import { inputDelays } from '../delivery/delays.ts';
 import { publishesOnly, usesOutbox } from '../delivery/relay.ts';
 import { isSourceUnknown } from '../designs/condition.ts';
 import { designFigure } from '../designs/design-figures.ts';
-import { type Design, type DesignContext, hasTable, usesWindow, listConsumerOutbox } from '../designs/design.ts';
+import {
+  type Design,
+  type DesignContext,
+  hasTable,
+  usesWindow,
+  listConsumerOutbox,
+  listTables,
+} from '../designs/design.ts';
 import { hasDedupTable } from '../designs/index.ts';
 import { evaluateWith } from '../evaluation/evaluation.ts';
 import { inputNumber, listInputsBehind } from '../evaluation/input-values.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { inputAt, type InputPath, inputs, type QuantityPath } from '../inputs/index.ts';
-import { flag, isFromSystem, isGuessed, isOpen, quantity } from '../inputs/profile.ts';
+import {
+  findOwningLibrary,
+  flag,
+  isFromSystem,
+  isGuessed,
+  isOpen,
+  isUserEntered,
+  quantity,
+  type ResolvedInput,
+} from '../inputs/profile.ts';
 import { findNativeSetting } from '../inputs/setting-names.ts';
 import { findQuotedFact, roles } from '../inputs/system.ts';
 import { sentenceCase } from '../inputs/template.ts';
@@ -19,6 +35,7 @@ import { isOfRule } from '../rules/catalogue.ts';
 import { findDeclaredTable } from '../schema/declared-table.ts';
 import { findStore, findStoreProduct, storeOf } from '../stores/index.ts';
 import { rowSizeBasis } from '../tables/row-size-basis.ts';
+import { cleanupOf, placeTable } from '../tables/table.ts';
 import { listDecidingValues } from './preset-values.ts';
 import { withUsedDefaults } from './used-inputs.ts';
 
@@ -33,8 +50,8 @@ export interface Assumption {
   /** A default that few services change, or that changes little. The summary leaves it out. */
   readonly isDetail?: boolean;
   /**
-   * The assumption says how the planner interpreted a product name. The user has already set that input, so reports do
-   * not suggest setting it.
+   * The assumption says how the planner interpreted an input, such as a product name. The user has already set that
+   * input, so reports do not suggest setting it.
    */
   readonly isReading?: true;
 }
@@ -266,6 +283,20 @@ function listProductAssumptions({ profile }: Plan, design: Design): readonly Ass
   return [...ofSystems, ...ofStore];
 }
 
+/** A batch and an interval can also describe a job that runs one statement, and so may fall behind. */
+function listCleanupAssumptions({ profile }: Plan, design: Design): readonly Assumption[] {
+  const sections = listTables(profile, design)
+    .filter((table) => cleanupOf(profile, table) === 'delete')
+    .map((table) => placeTable(profile, table).section);
+  return [...new Set(sections)].flatMap((section) => {
+    const find = (name: string): ResolvedInput | undefined => profile.inputs.get(`${section}.retention.${name}`);
+    const isScheduled = isUserEntered(find('batch')) && find('interval') !== undefined;
+    if (!isScheduled || find('batchesPerRun') || find('timeBudget') || findOwningLibrary(profile, section)) return [];
+    const text = `Each cleanup run repeats its delete until no expired row is left (${section}.retention.batchesPerRun)`;
+    return { input: `${section}.retention.batch`, text, weight: ranks.decisive, isReading: true };
+  });
+}
+
 /**
  * The assumption about how many rebalances are graceful. A graceful stop repeats no messages, so the number of
  * duplicates depends on it.
@@ -396,6 +427,7 @@ export function weighAssumptions(plan: Plan, design: Design, withDetails: boolea
   return [
     ...listProductAssumptions(plan, design),
     ...listChoices(plan, design),
+    ...listCleanupAssumptions(plan, design),
     ...listRebalanceAssumptions(plan),
     ...listPollAssumptions(plan),
     ...listGuesses(plan, design),

@@ -80,7 +80,7 @@ export function listAssumptions(
 /** The assumptions of a summary: the weightiest, and those of a preset that decide a figure. */
 export function selectAssumptions(ranked: readonly ListedAssumption[]): readonly ListedAssumption[] {
   const { values } = form.assumed;
-  // An assumption without inputs says how a system's name was interpreted, as in "X is planned as Redis". It is always
+  // An assumption without inputs says how an input was interpreted, as in "X is planned as Redis". It is always
   // shown, and does not count towards the limit of `values` assumptions.
   const own = ranked.filter(({ ofPreset, inputs }) => !ofPreset && inputs.length > 0).slice(0, values);
   return ranked.filter(
