@@ -37,9 +37,11 @@ const names = v.array(
 const question = v.strictObject({ role: v.picklist(roles), part: text, choices: v.array(id) });
 
 export function generateNames(systemIds: readonly string[], sources: Sources, model?: ModelChecks): string {
+  // RocksDB has a size model but no record, because it can only be a dedup store.
+  const meanings = [...systemIds, 'rocksdb'];
   const group = v.pipe(
     v.strictObject({
-      system: v.exactOptional(v.picklist(systemIds, ({ received }) => `unknown system ${received}`)),
+      system: v.exactOptional(v.picklist(meanings, ({ received }) => `unknown system ${received}`)),
       as: v.exactOptional(text),
       question: v.exactOptional(question),
       keys: v.exactOptional(v.picklist(['in-process', 'none'])),

@@ -38,6 +38,10 @@ const replies = {
     meaning: 'EventBridge has no acknowledgement. To get a message again, end the target with an error.',
     wait: () => 'End the target with an error. Its retry policy decides when the message returns.',
   },
+  invocation: {
+    meaning: 'An asynchronous invocation has no acknowledgement. To get an event again, throw an error.',
+    wait: () => 'Throw an error. Lambda retries after 1 and 2 minutes, and then uses the on-failure destination.',
+  },
   celery: {
     meaning: 'Celery acknowledges a task that returns or fails. To avoid that, raise self.retry().',
     // A task that waits for its countdown is unacknowledged, so the broker delivers it again after its timeout.
@@ -58,6 +62,7 @@ function listReplies({ profile }: Plan): readonly Replies[] {
   const system = profile.systems?.source?.id;
   if (choice(profile, 'source.kind') === 'log') return [isFunction(profile) ? replies.function : replies.log];
   if (system?.startsWith('eventbridge') === true) return [replies.eventbridge];
+  if (system?.endsWith('-lambda') === true) return [replies.invocation];
   if (hasTrait(profile, 'source', 'answers-callers')) return [replies.api];
   if (flag(profile, 'source.pushes') === true) return [replies.http];
   if (readOptionalChoice(profile, 'consumer.framework') === 'celery') return [replies.celery];

@@ -1,15 +1,18 @@
 // Applies the `library` input, which names an inbox or outbox library: adds the library's defaults and table layout to
 // a profile. A layer holds the input values of one source, such as the flags, a file or a preset.
 import type { Fault } from '../errors/input-error.ts';
+import { quoteForShell } from '../errors/shell-word.ts';
 import { findEngine, listDesignsNamed, showsCleanup } from '../model/index.ts';
 import { inputAt, type Library, listRecords, type Origin, type Profile, type TableSection } from '../model/inputs.ts';
 import { findLibrary, libraries, recognizeTable } from '../systems/libraries.ts';
 import { findClosestMatch } from '../units/index.ts';
 import { FaultList } from './fault-list.ts';
+import { nameKey } from './input-names.ts';
 import { parseFlagValue } from './input-tree.ts';
 import { type Layer, merge } from './merge.ts';
 import { systemProvenance, locationOf } from './provenance.ts';
 import type { Statement } from './statement.ts';
+import { findSystemNamed } from './system-names.ts';
 import { readValue } from './value.ts';
 import { findOwnStore } from './reconcile.ts';
 
@@ -129,12 +132,19 @@ function readDefaults(library: Library, statedInputs: Layer): Layer {
 function rejectUnknown(statement: Statement): Fault {
   const [given, ids] = [statement.written, libraries.map(({ id }) => id)];
   const suggestion = findClosestMatch(given, ids);
+  const role = (['effect', 'source'] as const).find((each) => findSystemNamed(given)?.roles.includes(each));
+  const key = role && nameKey(`${role}.system`);
   return {
     ...locationOf(statement),
     given,
     message: `"${given}" is not a known library. For another one, read its table with --from`,
     expected: `one of ${ids.join(', ')}`,
     ...(suggestion !== undefined && { suggestion }),
+    ...(key && {
+      message: `"${given}" is a system, not a library with a table of its own`,
+      expected: `its name as the ${key}`,
+      example: statement.origin.kind === 'flag' ? `--${key} ${quoteForShell(given)}` : `${key}: ${given}`,
+    }),
   };
 }
 

@@ -1,6 +1,6 @@
 import { findStore, storeNames } from '../model/index.ts';
 import { listMeanings, simplifyName, type SystemName } from '../model/inputs.ts';
-import { findSystem, resolveName, type Role, systemIds } from '../systems/index.ts';
+import { findSystem, resolveName, type Role, type System, systemIds } from '../systems/index.ts';
 
 export const systemRoles: readonly Role[] = ['producer', 'source', 'effect'];
 
@@ -18,13 +18,17 @@ export function listSystemsNamed(
   ];
 }
 
+/** The first system that a name can mean. */
+export const findSystemNamed = (name: string): System | undefined =>
+  findSystem(name) ?? findSystem(listSystemsNamed(name)[0] ?? '');
+
 /**
  * The id of the store for which a word is just another spelling, such as `pg` for `postgres`. The name of a product
  * that is based on a store is not resolved, so that it stays distinct from that store.
  */
 export function findSpelledStore(word: string): string | undefined {
   const spellings = listMeanings(word).filter(({ name }) => name === undefined);
-  return listSystemsNamed(word, spellings).find((id) => findStore(id));
+  return [...listSystemsNamed(word, spellings), ...spellings.map(resolveName)].find((id) => findStore(id));
 }
 
 /** The entry for a name that can mean several systems in this role, so that the user must be asked which one. */

@@ -1,11 +1,11 @@
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
 import { listMeanings } from '../model/inputs.ts';
-import { findSystem, listNames, listSystems, type Role } from '../systems/index.ts';
+import { listNames, listSystems, type Role } from '../systems/index.ts';
 import { nameKey } from './input-names.ts';
 import { retypeFlag } from './provenance.ts';
 import type { Statement } from './statement.ts';
-import { findQuestion, listSystemsNamed } from './system-names.ts';
+import { findQuestion, findSystemNamed, listSystemsNamed } from './system-names.ts';
 import { editDistance } from '../units/expectation.ts';
 
 /**
@@ -30,7 +30,7 @@ export function describeUnlistedSystem({ written: name, place, origin }: Stateme
           : [flag, ...implied.map((entry) => `--set ${entry.join('=')}`)].join(' '),
     };
   }
-  const known = findSystem(listSystemsNamed(name)[0] ?? '')?.name;
+  const known = findSystemNamed(name)?.name;
   const isStore = findStore(name) !== undefined || listMeanings(name).some(({ keys }) => keys === 'in-process');
   const message =
     known === undefined

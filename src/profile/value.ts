@@ -94,6 +94,11 @@ export function findMisplacedChoice(
       message: `"${word}" is not a design for a consumer. A handler gets an outbox if its effect is a list such as insert,publish. To plan the outbox of a producer, set the effect to none`,
       instead: { path: 'effect', text: 'none' },
     };
+  if (path === 'design' && /bloom/i.test(word))
+    return {
+      message: `"${word}" is not a design. To plan a Bloom filter in place of exact keys, set its error rate`,
+      instead: { path: 'inbox.bloom.errorRate', text: '0.1%' },
+    };
   const system =
     path === 'effect.kind' ? listSystemsNamed(word).find((id) => findSystem(id)?.roles.includes('effect')) : undefined;
   if (system !== undefined)

@@ -1,7 +1,7 @@
 # What the names in --source, --database and --store mean, other than the ids of the records in data/.
 # Case, separators and a leading vendor are ignored. The first word of an entry is its id. Never remove a word.
 #
-#   system      the record of a system or a class
+#   system      the record of a system or a class, or the store rocksdb
 #   as          how a plan describes that record, if not by its name
 #   name        the product, which reports print. An entry without one is only another spelling of the id.
 #   note        what differs from the record and is no condition, as a sentence. In a question, it is the error.
@@ -245,6 +245,28 @@
       facts:
         - official eventGrid:
             last-attempt: Without dead-lettering, Event Grid drops an event after 30 attempts or 24 h.
+    - name: SNS to Lambda
+      words: [sns-lambda]
+      <<: &asynchronous-invocation
+        sets: { source.pushes: true }
+        defaults:
+          - { path: horizons.redelivery, value: 6 h, fact: event-age }
+        requires:
+          - <<: *dead-letter-queue
+            text: Give the function an on-failure destination or a dead-letter queue
+            because: Lambda otherwise discards an event after three attempts or 6 h
+            ifStated:
+              source.deliveries: &last-invocation >-
+                Give the function an on-failure destination or a dead-letter queue, because Lambda otherwise discards an
+                event after its last attempt
+              horizons.redelivery: *last-invocation
+        facts:
+          - official lambdaAsync:
+              last-attempt: Lambda retries a failed asynchronous invocation twice, and then discards the event.
+              event-age: Lambda retries an asynchronous invocation for up to 6 h after throttling or a system error.
+    - name: S3 to Lambda
+      words: [s3-lambda]
+      <<: *asynchronous-invocation
     - name: QStash
       words: [qstash]
       sets: { source.pushes: true }
@@ -438,6 +460,9 @@
             standard-tier: The Standard Tier has replicas and automatic failover. Snapshots protect only older writes.
     - { name: Azure Cache for Redis, words: [azure-cache-for-redis, azure-cache, azure-managed-redis] }
     - { name: Redis Cloud, words: [redis-cloud, redis-enterprise] }
+    - name: RedisBloom
+      words: [redisbloom, bloom, bloom-filter]
+      note: Keys are exact unless you set inbox.bloom.errorRate.
     - name: Upstash Redis
       words: [upstash, upstash-redis]
       note: Upstash manages memory itself, so the RAM does not carry over from Redis.
@@ -600,6 +625,9 @@
     - { name: Twilio, words: [twilio] }
     - { name: Salesforce, words: [salesforce] }
 
+# The state of a stream processor
+- { system: rocksdb, names: [{ words: [flink] }, { words: [kafka-streams] }, { words: [spark] }] }
+
 # Dedup stores that fail
 - keys: in-process
   names:
@@ -624,15 +652,17 @@
 - question: { role: effect, part: engine, choices: [vitess, postgres] }
   names: [{ words: [planetscale] }]
 - question:
-    { role: source, part: trigger, choices: [sqs, sqs-fifo, kinesis, dynamodb-streams, kafka, eventbridge, webhook] }
+    role: source
+    part: trigger
+    choices: [sqs, sqs-fifo, sns-lambda, s3-lambda, kinesis, dynamodb-streams, kafka, eventbridge, webhook]
   names: [{ words: [lambda], sets: { consumer.framework: lambda } }]
 - question: { role: source, part: trigger, choices: [service-bus, event-hubs, azure-storage-queues, pubsub, webhook] }
   names: [{ words: [functions, function] }]
 - question: { role: source, part: trigger, choices: [pubsub-push, pubsub, cloud-tasks, webhook] }
   names: [{ words: [cloud-run, cloud-functions, cloud-function] }]
-- question: { role: source, part: subscription, choices: [sqs, sqs-fifo, webhook] }
+- question: { role: source, part: subscription, choices: [sqs, sqs-fifo, sns-lambda, webhook] }
   names: [{ words: [sns] }]
-- question: { role: source, part: destination, choices: [sqs, eventbridge] }
+- question: { role: source, part: destination, choices: [sqs, s3-lambda, eventbridge] }
   names: [{ words: [s3, s3-events] }]
 - question: { role: source, part: engine, choices: [activemq, rabbitmq] }
   names: [{ words: [amazon-mq, aws-mq] }]
@@ -646,7 +676,12 @@
         words: [debezium],
         note: 'does not say which broker you read. If you copy the changed rows, also set effect to versioned.',
       }
-    - { words: [flink, spark, kafka-connect, dapr] }
+    - {
+        words: [flink],
+        note: 'does not say which broker you read. For a job that writes to Kafka, add --database flink.',
+      }
+    - { words: [spark], note: 'does not say which broker you read. For the job itself, add --database spark.' }
+    - { words: [kafka-connect, dapr] }
 - question: { role: source, part: kind of endpoint, choices: [http, webhook] }
   names:
     - words: [rest, rest-api, https, api, api-gateway, grpc]

@@ -17,6 +17,7 @@ import { selectedSheetFor } from '../../model/explore.ts';
 import { sections } from '../../profile/keys.ts';
 import { findById, searchNames } from '../../profile/search.ts';
 import { suggestId } from '../../profile/suggestions.ts';
+import { findSystemNamed } from '../../profile/system-names.ts';
 import type { SearchResult } from '../../report/explain/search.ts';
 import { rejectFormerPath } from '../../profile/migration.ts';
 import { command, type Flags, type Positionals } from '../command.ts';
@@ -136,6 +137,8 @@ function search(query: string): SearchResult {
   const looksLikeId = query.includes('.') && !sections.has(query);
   const matches = looksLikeId ? findById(query) : searchNames(query);
   if (matches.length > 0) return { query, matches };
+  const system = findSystemNamed(query);
+  if (system !== undefined) return { query, matches: system.roles.flatMap((role) => findById(`${role}.system`)) };
   const suggestion = suggestId(query, [
     ...headlineIds,
     ...listMetricIds(),

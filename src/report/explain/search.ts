@@ -1,7 +1,7 @@
 import type { ExplainDocument } from '../../documents/explain.ts';
 import { sentenceCase } from '../../model/inputs.ts';
 import type { SearchMatch } from '../../profile/search.ts';
-import { findSystem } from '../../systems/index.ts';
+import { findSystemNamed } from '../../profile/system-names.ts';
 import { type Layout, toSingleLine, type ReportLayout, wrap } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -31,7 +31,7 @@ export function renderSearchText({ query, matches }: SearchResult, { width, colo
       '',
     ];
   });
-  const system = findSystem(query);
+  const system = findSystemNamed(query);
   const about =
     system === undefined
       ? []
