@@ -12,17 +12,12 @@ import { diagnose } from './diagnosis.ts';
 /** One fix can expose the next problem: a longer window needs more disk. */
 const mostFixes = 6;
 
-/**
- * Applies the first fix, and then those of the remaining failures and of the warnings about stated inputs, one at a
- * time. Undefined if no finding has a fix.
- */
+/** Applies the fixes of the findings one at a time, the worst first. Undefined if no finding has a fix. */
 export function correctPlan(stated: Configuration, ranked: readonly Finding[]): CorrectedPlan | undefined {
   const changes = new Map<string, Correction>();
   let [configuration, findings] = [stated, ranked];
   for (let step = 0; step < mostFixes; step++) {
-    const next = findings
-      .filter((finding) => !restsOnAssumedResend(finding, stated.context.profile))
-      .find(({ level, basis, fix }) => fix !== undefined && (step === 0 || level === 'failure' || basis === 'stated'));
+    const next = findings.find((each) => each.fix !== undefined && !restsOnAssumedResend(each, stated.context.profile));
     const [option] = next?.fix?.options ?? [];
     if (option === undefined) break;
     for (const correction of option) changes.set(correction.input, correction);

@@ -40,6 +40,16 @@ export function keepsOwnDesign(stated: Plan): boolean {
 }
 
 /**
+ * The design that a fix leads to, if the summary says to build it although another would be the first choice. The user
+ * did not state it, so it is the planner's advice.
+ */
+export function findAdvisedDesign(stated: Plan): Plan['selected'] | undefined {
+  const { selected } = planCorrected(stated) ?? stated;
+  const isOwn = stated.review !== undefined && selected.key === stated.selected.key;
+  return keepsOwnDesign(stated) && !isOwn ? selected : undefined;
+}
+
+/**
  * A row for the probabilistic filter that the service uses in place of exact keys, if it has one. Here and below, a
  * `Side` is one version of the plan: as stated, or with its fixes.
  */
@@ -147,9 +157,10 @@ export function compareDesigns(stated: Plan): DesignComparison {
     measureRow(after, design),
   ]);
   const isOwn = stated.review !== undefined;
-  // If the planner selected an inbox variant itself, the variant needs no row without the fix: the row of the plain
-  // inbox already shows the stated window.
-  const isCoveredByBaseline = !isOwn && hasTable(own, 'keys') && baselines.some(({ isFixed }) => !isFixed);
+  // If the planner itself selected an inbox variant or claims, they need no row without the fix: the row of the
+  // baseline already shows the stated window.
+  const isCoveredByBaseline =
+    !isOwn && (hasTable(own, 'keys') || hasTable(own, 'claims')) && baselines.some(({ isFixed }) => !isFixed);
   const filters = listFilterRows(before, own);
   const all = [
     ...baselines,

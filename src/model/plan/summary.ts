@@ -14,8 +14,9 @@ import {
 } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import type { ComparedSummary, ComparisonRow, PlanSummary, SummaryFigures } from '../results/summary.ts';
-import { compareDesigns } from './comparison.ts';
+import { compareDesigns, findAdvisedDesign } from './comparison.ts';
 import { headlineDeclarations, measureHeadline, type Source } from './headline.ts';
+import { planCorrected } from './plan.ts';
 
 /** The headline figures that are 0 for a design that stores nothing. */
 const stateFigureIds: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
@@ -116,40 +117,43 @@ export function summarizeFindings(findings: readonly Pick<Finding, 'level'>[], r
   };
 }
 
-/** The summary without its comparison. It describes the service as stated, before any fix. */
+/** The summary without its comparison. Only `recommended` describes the service after its fixes. */
 export const summarizeDesign = (plan: Plan): PlanSummary => ({
   ...summarizeFindings(plan.findings, readResults(plan)),
   design: plan.selected.design,
-  recommended: plan.recommendation.design,
+  recommended: (findAdvisedDesign(plan) ?? (planCorrected(plan) ?? plan).recommendation).design,
   safe: plan.verdict.safe,
 });
 
-const summarizeComparison = (stated: Plan): readonly ComparisonRow[] =>
-  compareDesigns(stated).rows.map(
-    ({ design, plan, name, figures, shards, interval, misses, expiry, isOwn, isFixed, isRecommended }) => {
-      const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
-      const isShorter = (figures.window?.value ?? Infinity) < (asked ?? 0);
-      const results = design.tables.length === 0 && design.key === plan.selected.key ? readResults(plan) : figures;
-      return {
-        design: (isOwn ? nameSelected(plan.profile, design) : (isRecommended ? nameChoice : nameRival)(design)) ?? null,
-        name,
-        stated: isOwn,
-        recommended: isRecommended,
-        fixed: isFixed,
-        window: toNumber(results.window),
-        rows: toNumber(results.rows),
-        size: toNumber(results.size),
-        writes: toNumber(results.writes),
-        iops: toNumber(results.iops),
-        shards,
-        partitionInterval: interval ?? null,
-        cost: toNumber(results.cost),
-        bill: toNumber(results.bill),
-        qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'bill']),
-        misses: expiry && isShorter ? [...misses, expiry] : misses,
-      };
-    },
-  );
+function summarizeComparison(stated: Plan): readonly ComparisonRow[] {
+  const { rows, toBuild } = compareDesigns(stated);
+  const isAdvised = findAdvisedDesign(stated) !== undefined;
+  return rows.map((row) => {
+    const { design, plan, name, figures, shards, interval, misses, expiry, isOwn, isFixed } = row;
+    const isRecommended = isAdvised ? row === toBuild : row.isRecommended;
+    const asked = isStated(stated.profile, 'inbox.window') ? quantity(stated.profile, 'inbox.window') : undefined;
+    const isShorter = (figures.window?.value ?? Infinity) < (asked ?? 0);
+    const results = design.tables.length === 0 && design.key === plan.selected.key ? readResults(plan) : figures;
+    return {
+      design: (isOwn ? nameSelected(plan.profile, design) : (isRecommended ? nameChoice : nameRival)(design)) ?? null,
+      name,
+      stated: isOwn,
+      recommended: isRecommended,
+      fixed: isFixed,
+      window: toNumber(results.window),
+      rows: toNumber(results.rows),
+      size: toNumber(results.size),
+      writes: toNumber(results.writes),
+      iops: toNumber(results.iops),
+      shards,
+      partitionInterval: interval ?? null,
+      cost: toNumber(results.cost),
+      bill: toNumber(results.bill),
+      qualifiers: listQualifiers(results, ['window', 'rows', 'size', 'writes', 'iops', 'cost', 'bill']),
+      misses: expiry && isShorter ? [...misses, expiry] : misses,
+    };
+  });
+}
 
 /** The `summary` of a plan in JSON: the figures of its design before any fix, and the designs that it is compared with. */
 export const summarize = (plan: Plan): ComparedSummary => ({

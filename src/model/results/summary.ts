@@ -25,14 +25,14 @@ export const summaryFigures = v.object({
 
 const result = v.object({
   design: described(designName, 'The stated design, or else the recommended one. Null for a producer alone.'),
-  recommended: designName,
+  recommended: described(designName, 'The recommended design, with the fixes in corrected applied.'),
   safe: described(v.nullable(flag), 'As verdict.safe in the plan. Null if the profile could not be planned.'),
   findings: described(v.object({ failure: count, warning: count, info: count }), 'Accepted findings are not counted.'),
   ...summaryFigures.entries,
 });
 
 const description =
-  'The result for the service as stated, before any fix. A figure that is unknown or does not apply is null.';
+  'The result for the service as stated, before any fix, except for recommended. A figure that is unknown or does not apply is null.';
 
 /** The result of a plan for scripts. */
 export type PlanSummary = Shape<typeof result>;
