@@ -31,12 +31,28 @@ function describeBody({ profile }: Plan, { section, table }: Library): string | 
     : `Each row keeps its message, taken as ${size} (--message-size).`;
 }
 
+/** The settings by which the user controls how long rows stay and when they go, and the work of that cleanup. */
+function describeCleanup({ figures }: Plan, { section, settings = {} }: Library): string | undefined {
+  const retention = settings[section === 'inbox' ? 'inbox.window' : 'outbox.rowRetention']?.name;
+  const interval = settings[`${section}.retention.interval`]?.name;
+  if (retention === undefined) return undefined;
+  if (interval === undefined) return `${retention} sets the retention.`;
+  const deletes = `${section}.deletesPerSecond` as const;
+  const load = figures.has(deletes) ? `, which has to delete {${deletes}}` : '';
+  return `${retention} sets the retention, and ${interval} the interval of the cleanup${load}.`;
+}
+
 /** What a reader must know about the library of a plan, the most important first. */
 export function describeLibrary(plan: Plan): readonly Text[] {
   const { library } = plan.profile;
   if (library === undefined) return [];
   const limit = library.section === 'outbox' ? 'It removes no duplicates.' : undefined;
-  const basis = omitUndefined([describeVersion(plan, library), limit, describeBody(plan, library)]).join(' ');
+  const basis = omitUndefined([
+    describeVersion(plan, library),
+    limit,
+    describeBody(plan, library),
+    describeCleanup(plan, library),
+  ]).join(' ');
   return omitUndefined([
     templateText(basis, plan),
     ...(library.notes ?? []).map((note) => composeSentence(plan, [note.slice(0, -1)])?.text),
