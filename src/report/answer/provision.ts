@@ -105,6 +105,9 @@ const muchLarger = 1.5;
 export const nameMedium = ({ profile }: Plan, isOnDisk: boolean): string =>
   isOnDisk ? (growsByItself(profile) ? 'billed storage' : 'disk') : 'RAM';
 
+/** The reason why a peak needs more space than the usual size. */
+const explainPeak = ({ outage }: Peak): readonly Inline[] => ['sized for ', outage ?? 'the peak'].flat();
+
 /** The disk or RAM to provision, with its reason if that is needed or asked for. */
 function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, depth: Depth): readonly Inline[] {
   const space = diskBytes ?? memoryBytes;
@@ -118,7 +121,7 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
   const amount = [toBytes(space), ` of ${nameMedium(plan, diskBytes !== undefined)}${period}`];
   if (depth === 'summary') {
     if (space * shards <= muchLarger * (readHeadline(plan).size?.value ?? Infinity)) return amount;
-    return [...amount, ' (', peak ? ['sized for ', peak.outage ?? 'the peak'].flat() : `the size${margin}`, ')'].flat();
+    return [...amount, ' (', peak ? explainPeak(peak) : `the size${margin}`, ')'].flat();
   }
   const part = shards > 1 ? 'its part of ' : '';
   const basis = peak
@@ -233,12 +236,15 @@ export function describeStatedMemory(stated: Plan, shown: readonly (number | und
   if (table === undefined || storeOf(profile).medium !== 'memory') return undefined;
   const { size, ram } = measureTables(stated, designOf(stated.selected), [table]);
   if (size === undefined || ram === undefined) return undefined;
+  const peak = findPeak(stated, false);
   return [
     templateText(`As stated, ${storeName(profile)} `, stated),
     shown.includes(size.value) ? [] : ['holds ', printHeadline(size), ' and '].flat(),
     'needs ',
     printHeadline(ram),
-    ` of RAM${countShards(profile) > 1 ? ' per shard' : ''}.`,
+    ` of RAM${countShards(profile) > 1 ? ' per shard' : ''}`,
+    peak ? [' (', ...explainPeak(peak), ')'] : [],
+    '.',
   ].flat();
 }
 
