@@ -138,6 +138,20 @@ function listShortened(
 const planOwnInterval = (row: ComparedDesign): ComparedDesign =>
   row.interval === undefined || row.interval === partitionLength(row.plan.profile) ? row : measureWith(row, {});
 
+/** The size of the user's server and the load that it has already. */
+const serverInputs = /^(?:inbox\.memory$|provision\.existing\.)/;
+
+/** A fix can enlarge the server for the design to build. A rival that runs on the stated one is priced on that. */
+function undoEnlargement({ profile, corrected }: Plan, row: ComparedDesign): ComparedDesign {
+  const stated = (corrected?.changes ?? []).flatMap(({ input }) => {
+    const value = profile.inputs.get<string>(input)?.value;
+    return serverInputs.test(input) && typeof value === 'number' ? [[input, value] as const] : [];
+  });
+  if (stated.length === 0 || !row.isFixed || row.isRecommended || row.design.tables.length === 0) return row;
+  const own = measureWith(row, Object.fromEntries(stated));
+  return own.plan.corrected === undefined ? own : row;
+}
+
 /**
  * Builds the comparison. Its rows have the plan's fixes applied. If a fix changes the figures of a design, that design
  * also has a row without the fix.
@@ -183,7 +197,7 @@ export function compareDesigns(stated: Plan): DesignComparison {
     : undefined;
   const toBuild = kept ?? distinct.find(({ isRecommended }) => isRecommended);
   const rows = addCoveringInbox(after, [...withContenders, ...listShortened(after, withContenders)], toBuild).map(
-    (row) => (row === toBuild ? row : planOwnInterval(row)),
+    (row) => (row === toBuild ? row : planOwnInterval(undoEnlargement(stated, row))),
   );
   const unlisted = contenders.filter((row) => !listed.includes(row));
   return { rows: [...filters, ...rows], toBuild, unlisted, load: chooseLoad(fixed, rows) };

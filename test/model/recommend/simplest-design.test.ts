@@ -113,6 +113,12 @@ describe('the design', () => {
     expect([shards('60000/s'), shards('600000/s')]).toEqual([undefined, expect.any(Number)]);
   });
 
+  test('is compared with a rival on the stated server, if only it needs a larger one', () => {
+    const values = { ...queue, 'inbox.memory': '16GB', cost: 'aws' };
+    const bill = Math.round(planOf(values).cost?.totalMonthly ?? 0);
+    expect(print({ ...values, design: 'inbox-table' })).toMatch(new RegExp(`partitioned inbox .* \\$${bill} `));
+  });
+
   test('has no fix with more memory than a node', () => {
     const busy = { source: 'sqs', throughput: '20000/s', 'inbox.memory': '16GB' };
     expect(flatten(print({ ...busy, database: 'redis' }))).toContain('Use 32 shards with 200 GB of memory each.');
