@@ -68,6 +68,7 @@ export {
   listTables,
   nameAlternative,
   reliesOnWindow,
+  scriptsOffsets,
   sharesTransaction,
   usesWindow,
 } from './designs/design.ts';
@@ -207,6 +208,8 @@ export {
   storeOf,
   unnamedStore,
   writeJoinsCompletion,
+  keysAreSeparate,
+  writesByScript,
 } from './stores/index.ts';
 export { findClusteredIndex } from './stores/mysql-layout.ts';
 export { mysql } from './stores/mysql.ts';

@@ -78,6 +78,7 @@ const ofChoices: ReadonlyMap<string, readonly number[]> = new Map([
   ['loss.countsErrors', [1]],
   ['sender.deliversOnce', [1]],
   ['run.isInterrupted', [0, 1]],
+  ['load.isScripted', [0, 1]],
   ['run.keepsProgress', [1, 2]],
   ['run.blocksLog', [1]],
   ['error.blocksLog', [1]],

@@ -531,7 +531,8 @@ function positionOf(inputs: Inputs, traffic: Traffic, inbox: Inbox, commits: Inp
   const expired =
     read(inputs, 'narrowCheck.isUncleaned') === 1 ? 0 : updates * checkedShare * read(inputs, 'shortTable.ttlLag');
   const peakRows = Number.isNaN(expired) ? (narrowRows * 11) / 10 : narrowRows + expired;
-  const perCommit = firstGiven(read(inputs, 'inbox.messagesPerTransaction'), 1);
+  const perCommit =
+    read(inputs, 'load.isScripted') === 1 ? 1 : firstGiven(read(inputs, 'inbox.messagesPerTransaction'), 1);
   const moves = updates / perCommit;
   // "whichever comes first": the shorter of the two times between commits, so the higher rate.
   const batch = read(commits, 'commit.every');

@@ -18,7 +18,7 @@ import {
   type Values,
 } from '../inputs/profile.ts';
 import { describeSetting } from '../inputs/setting-names.ts';
-import { storeOf } from '../stores/index.ts';
+import { storeOf, writesByScript } from '../stores/index.ts';
 import { mayUseClaims } from '../tables/claims.ts';
 import { needsConsumerOutbox } from '../tables/consumer-outbox.ts';
 import { countShards } from '../tables/load-settings.ts';
@@ -152,10 +152,13 @@ const implicitCounts: readonly QuantityPath[] = [
 export const canRaise = (profile: Profile, input: QuantityPath): boolean =>
   applies(profile, input) &&
   (profile.inputs.has(input) || implicitCounts.includes(input)) &&
-  // Batching is impossible in three cases: a sender that pushes waits for the response to each message, each external
-  // call needs its own claim, and a library commits each message.
+  // Batching is impossible in four cases: a sender that pushes waits for the response to each message, each external
+  // call needs its own claim, a library commits each message, and a script cannot roll a batch back.
   (input !== 'inbox.messagesPerTransaction' ||
-    (flag(profile, 'source.pushes') !== true && !isCall(profile) && profile.library === undefined));
+    (flag(profile, 'source.pushes') !== true &&
+      !isCall(profile) &&
+      profile.library === undefined &&
+      !writesByScript(profile)));
 
 function raiseCapacity(context: DesignContext, check: Check, input: QuantityPath): Change | undefined {
   const { profile } = context;

@@ -7,7 +7,7 @@ import type { Profile } from '../inputs/profile.ts';
 import type { DesignId } from '../inputs/design.ts';
 import type { Condition, DesignPart } from '../results/design.ts';
 import type { Guarantee } from '../results/protection.ts';
-import { keysAreSeparate, storeOf } from '../stores/index.ts';
+import { keysAreSeparate, storeOf, writesByScript } from '../stores/index.ts';
 import type { TableRole } from '../stores/store.ts';
 import { consumerOutboxTable, needsConsumerOutbox } from '../tables/consumer-outbox.ts';
 import { partitionedTable } from '../tables/inbox.ts';
@@ -183,6 +183,10 @@ export const sharesTransaction = (profile: Profile, { tables }: Design): boolean
     (table) =>
       table.role === 'offsets' || (commitsWithEffect(profile, table) && table.steps(profile).includes('insert-key')),
   );
+
+/** Whether a design stores offsets in a script with the effect, and so takes one message at a time. */
+export const scriptsOffsets = (profile: Profile, design: Design): boolean =>
+  hasTable(design, 'offsets') && writesByScript(profile);
 
 /** Describes everything that a design does not protect, including the producer-side duplicates that it misses. */
 export const describeUncovered = ({ missedResends = 'none', uncovered }: Design): string =>

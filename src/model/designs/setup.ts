@@ -12,7 +12,7 @@ import { hasTrait, type Role, type SystemRequirement, type SystemTerms } from '.
 import { placeholder } from '../inputs/template.ts';
 import { databaseOf, storeOf, writeJoinsCompletion } from '../stores/index.ts';
 import { findKeyHolder } from '../stores/product.ts';
-import { type Design, findKeyTable, hasTable, sharesTransaction } from './design.ts';
+import { type Design, findKeyTable, hasTable, scriptsOffsets, sharesTransaction } from './design.ts';
 import { isReadByEngine } from './log-conditions.ts';
 import { externalIdempotencyKey } from './provider-key.ts';
 
@@ -34,11 +34,13 @@ export interface Setup extends Pick<
 }
 
 /**
- * The messages per transaction. A design that makes a claim or an external call for each message cannot batch, so it
- * has 1 whatever the profile says.
+ * The messages per transaction. A design that makes a claim or an external call for each message, or stores offsets in
+ * a script, cannot batch, so it has 1 whatever the profile says.
  */
 export const countBatch = (profile: Profile, design: Design): number =>
-  sharesTransaction(profile, design) || design.hasUniqueRow || design.hasIdempotentEffect
+  (sharesTransaction(profile, design) && !scriptsOffsets(profile, design)) ||
+  design.hasUniqueRow ||
+  design.hasIdempotentEffect
     ? (quantity(profile, 'inbox.messagesPerTransaction') ?? 1)
     : 1;
 

@@ -1,11 +1,13 @@
 import { lacksIdempotentProducer } from '../delivery/resends.ts';
 import { choice, flag, isOpen, type Profile } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
+import { writesByScript } from '../stores/index.ts';
 import { offsetsTable } from '../tables/offsets.ts';
 import {
   because,
   conditionalUpdate,
   effectIsTransactional,
+  listEvictionConditions,
   markerAndEffectTogether,
   supportsDesign,
   producerIsIdempotent,
@@ -63,12 +65,15 @@ export const storedPosition: Design = {
     {
       ...markerAndEffectTogether(context),
       id: 'position-and-effect-together',
-      text: 'The offset is written in the same transaction as the effect.',
+      text: writesByScript(context.profile)
+        ? 'The offset is the last write of the script that applies the effect.'
+        : 'The offset is written in the same transaction as the effect.',
     },
     conditionalUpdate(context),
     ...listClientSettings(context, true),
     commitsInOrder(context),
     staysOnOneLog(context),
+    ...(writesByScript(context.profile) ? listEvictionConditions(context) : []),
   ]),
   drawback: () => 'Does not remove producer-side duplicates ({duplicates.hop1}).',
   explain: 'offsets',

@@ -120,6 +120,9 @@ export const keysAreSeparate = memoize((profile): boolean => {
 export const hasTransactions = (profile: Profile): boolean =>
   flag(profile, 'effect.transactional') === true && databaseOf(profile)?.transactions !== false;
 
+/** Whether the handler's writes are a script, which runs alone like a transaction, but does not roll back. */
+export const writesByScript = (profile: Profile): boolean => databaseOf(profile)?.scripts === true;
+
 /** Whether a write after the call can commit together with the call's result or the completion of its claim. */
 export const writeJoinsCompletion = (profile: Profile): boolean =>
   writesAfterCall(profile) && hasTransactions(profile) && storeOf(profile).transactions && !isOtherStore(profile);

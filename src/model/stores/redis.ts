@@ -191,6 +191,17 @@ export const redis: Store = {
       ...withoutBloat(['UniqueIndex', 'SecondaryIndex']),
       ...rowBytes(['UniqueIndex', 'SecondaryIndex']),
     },
+    roles: {
+      // An offset has a key of its own, even if ids are grouped.
+      offsets: {
+        'table.freshHeapBytesPerRow': step('bytes per key: entry and strings', 'B/row', 'table.redis.ownKey'),
+        'table.freshUniqueIndexBytesPerRow': step(
+          'bytes per key: hash table',
+          'B/row',
+          'table.redis.tables * table.redis.tableBytes',
+        ),
+      },
+    },
     derived,
     settings,
     spaceFactor: storeConstants.redisGrowth.value,

@@ -3,6 +3,7 @@ import type { FigureDeclaration } from '../formula/figure.ts';
 import { sections } from '../formula/sections.ts';
 import { findInstance, GiB, isDatabaseServer, usableFraction } from '../inputs/prices.ts';
 import { type DerivedInput, isOpen, type Profile, quantity, type TableSection, text } from '../inputs/profile.ts';
+import { writesByScript } from '../stores/index.ts';
 
 /** A memory-optimized instance has 8 GiB per vCPU, of which 75% is taken to be cache. */
 export const cachePerVcpu = 6 * GiB;
@@ -50,6 +51,13 @@ export const loadInputs = {
       isOpen(profile, 'inbox.messagesPerTransaction')
         ? (quantity(profile, 'inbox.messagesPerTransaction') ?? 1) - 1
         : 0,
+  },
+  'load.isScripted': {
+    label: 'the effect is a script',
+    unit: '1',
+    note: '1 for an effect in Redis, otherwise 0. A script does not roll back, so it takes one message.',
+    from: ['effect.system'],
+    value: (profile) => Number(writesByScript(profile)),
   },
   'load.shards': {
     label: 'shards',

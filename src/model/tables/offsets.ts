@@ -4,8 +4,11 @@ import { sections } from '../formula/sections.ts';
 import { choice } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { defineColumn, type Layout, type LayoutColumn } from '../schema/layout.ts';
+import { writesByScript } from '../stores/index.ts';
 import { defineInsertTime } from './stated-columns.ts';
 import type { TableContext, TableSpec } from './table.ts';
+
+const batch = '(load.isScripted ? 1 : either(inbox.messagesPerTransaction, 1))';
 
 /** Offsets stored in the transaction of the effect. */
 export const offsetFigures = cite(sections.offsets, {
@@ -30,8 +33,7 @@ export const offsetFigures = cite(sections.offsets, {
   'position.updatesPerSecond': {
     label: 'offset updates',
     unit: 'row/s',
-    expression:
-      'position.rows * (workload.throughput / source.partitions) / (messagePerPartition * either(inbox.messagesPerTransaction, 1))',
+    expression: `position.rows * (workload.throughput / source.partitions) / (messagePerPartition * ${batch})`,
     note: 'One update per transaction.',
   },
   'position.deadRows': {
@@ -50,8 +52,7 @@ export const offsetFigures = cite(sections.offsets, {
   'position.ceiling': {
     label: 'maximum throughput with stored offsets',
     unit: 'msg/s',
-    expression:
-      'run.onPartitions * either(inbox.messagesPerTransaction, 1) / (effect.transactionTime + load.addedMessages * batchedMessageTime)',
+    expression: `run.onPartitions * ${batch} / (effect.transactionTime + load.addedMessages * batchedMessageTime)`,
     note: 'Each handler of a partition runs one transaction at a time. A batch that the planner chose lengthens the stated transaction.',
   },
   'position.busyShare': {
@@ -93,7 +94,7 @@ const defineName = (name: string, length: number, maxLength: number): LayoutColu
   defineColumn(name, 'text', { use: 'name', length, maxLength });
 
 /** The average lengths of the names are assumed. */
-function layOutOffsets({ profile }: TableContext): Layout {
+function layOutOffsets({ profile, store }: TableContext): Layout {
   const hasShards = hasTrait(profile, 'source', 'shard-sequences');
   const primaryKey = [
     defineName('consumer_group', 16, 200),
@@ -105,7 +106,10 @@ function layOutOffsets({ profile }: TableContext): Layout {
     defineName('log_id', 22, 255),
     hasShards ? defineName('applied_offset', 56, sequenceDigits) : defineColumn('applied_offset', 'bigint'),
     defineInsertTime('updated_at'),
-    defineColumn('consumed_until', 'timestamp', { use: 'progress', nulls: 0 }),
+    // The keys of a script expire by TTL, so no cleanup reads its progress.
+    ...(store.scripts === true && writesByScript(profile)
+      ? []
+      : [defineColumn('consumed_until', 'timestamp', { use: 'progress', nulls: 0 })]),
   ];
   return { columns, primaryKey, indexes: [] };
 }

@@ -2,7 +2,7 @@
 import type { Declarations, ScopedDeclaration } from '../formula/figure.ts';
 import { listReads } from '../formula/shape.ts';
 import type { Profile } from '../inputs/profile.ts';
-import { storeOf } from '../stores/index.ts';
+import { storeOf, writesByScript } from '../stores/index.ts';
 import { loadMetrics } from '../stores/load.ts';
 import type { SizeModel, Store, TableRole } from '../stores/store.ts';
 import { isOutbox } from '../stores/store.ts';
@@ -72,7 +72,9 @@ function findEstimate(profile: Profile, table: TableSpec): Estimate {
   // The inputs of the section describe the table of keys.
   if (table.role === 'consumer-outbox') return findModel(table, storeOf(profile)) ? 'model' : 'stated';
   if (hasFlatRowSize(profile, section)) return 'stated';
-  if (findModel(table, storeOf(profile, section)) !== undefined) return 'model';
+  // Offsets stay with the effect, so the model of a separate cache does not size them.
+  const isElsewhere = table.role === 'offsets' && storeOf(profile).scripts === true && !writesByScript(profile);
+  if (!isElsewhere && findModel(table, storeOf(profile, section)) !== undefined) return 'model';
   return shapeOverridesRowSize(profile, section) ? 'columns' : 'stated';
 }
 
@@ -85,10 +87,10 @@ export function findSizeBasis(profile: Profile, table: TableSpec): SizeBasis {
 
 /**
  * The store's size model, if the store can hold the table. Outbox rows and offsets commit together with a business
- * change, so they need a store with transactions.
+ * change, so they need a store with transactions. For offsets, a script is enough.
  */
-const findModel = ({ role }: TableSpec, { model, transactions }: Store): SizeModel | undefined =>
-  transactions || (!isOutbox(role) && role !== 'offsets') ? model : undefined;
+const findModel = ({ role }: TableSpec, { model, transactions, scripts }: Store): SizeModel | undefined =>
+  transactions || (role === 'offsets' ? scripts : !isOutbox(role)) ? model : undefined;
 
 /** The `table.*` formulas that apply to one table. Later, more specific formulas override those of the same name. */
 export function listTableFormulas(table: TableSpec, store: Store, basis: SizeBasis): Declarations {

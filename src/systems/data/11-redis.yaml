@@ -36,6 +36,12 @@ systems:
         condition: Replay recent messages after a Redis failover, which can lose writes
         text: Replay recent messages after a Redis failover
         because: replication is asynchronous and loses acknowledged writes
+      - id: same-hash-tag
+        role: effect
+        designs: [stored-position]
+        fact: script
+        text: On a Redis cluster, give a partition's offset and every key of its script the same hash tag
+        because: a script runs in one hash slot
       - &append-only-file
         id: append-only-file
         role: effect

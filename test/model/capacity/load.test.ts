@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { countShards } from '../../../src/model/index.ts';
 import { fillTemplate } from '../../../src/report/template.ts';
 import { type Given, inbox, planOn, valueOf } from '../cost/priced.ts';
 import { planWith } from '../agreement/combinations.ts';
@@ -192,6 +193,21 @@ describe('the verdict', () => {
     const window: Given = store === 'redis' ? { 'inbox.window': '1 h' } : {};
     expect(rulesOf({ 'inbox.store': store, ...window, ...given })).toEqual(rules);
   });
+});
+
+test.each([
+  ['stored-offsets-only', 50_000, 1],
+  ['stored-offsets', 100_000, 2],
+])('a stated batch does not lower the load of %s in Redis', (design, commands, shards) => {
+  const planned = planOn('aws-elasticache', {
+    design,
+    'effect.system': 'redis',
+    'workload.throughput': '50000/s',
+    'inbox.window': '1 h',
+    'inbox.messagesPerTransaction': '50',
+  });
+  expect([valueOf(planned, 'provision.commands'), countShards(planned.profile)]).toEqual([commands / shards, shards]);
+  expect(planned.cost?.instance?.name).toMatch(/cache\.[mr]/);
 });
 
 test('only a design with offsets uses an offset item', () => {

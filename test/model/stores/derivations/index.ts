@@ -4,7 +4,7 @@ import { dynamodb } from './dynamodb.ts';
 import { mongodb } from './mongodb.ts';
 import { mysql } from './mysql.ts';
 import { postgres } from './postgres.ts';
-import { redis } from './redis.ts';
+import { redis, redisOffsets } from './redis.ts';
 import { rocksdb } from './rocksdb.ts';
 import { sqlite } from './sqlite.ts';
 import { sqlserver } from './sqlserver.ts';
@@ -21,6 +21,8 @@ const derivations: Readonly<Record<string, StoreDerivation>> = {
   sqlserver,
 };
 
-/** Redis cannot commit an offset or an event together with a business change. */
-export const findDerivation = (store: string, role: TableRole): StoreDerivation | undefined =>
-  store === 'redis' && (role === 'offsets' || role.endsWith('outbox')) ? undefined : derivations[store];
+/** Redis cannot commit an event together with a business change. */
+export function findDerivation(store: string, role: TableRole): StoreDerivation | undefined {
+  if (store === 'redis' && role === 'offsets') return redisOffsets;
+  return store === 'redis' && role.endsWith('outbox') ? undefined : derivations[store];
+}

@@ -126,3 +126,8 @@ export const redis: StoreDerivation = {
     };
   },
 };
+
+/** An offset is in no group of ids. */
+export const redisOffsets: StoreDerivation = {
+  size: (table) => redis.size({ ...table, of: (name) => (name === 'key.groups' ? Number.NaN : table.of(name)) }),
+};
