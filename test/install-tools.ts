@@ -8,6 +8,7 @@ const monitoring = ['prometheus', 'promtool', 'prometheus-sql-exporter'];
 const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
   'ddl/{backup,hourly}': ['pg_dump'],
   'ddl/health/*': monitoring,
+  'ddl/stores/redis-offsets': ['redis-server'],
   'ddl/tools/*': ['flyway', 'psql', 'mysql', 'mariadb'],
   'ddl/upgrade-atomic': ['psql'],
   'docs/adoption/procedures': ['flyway', 'kafkaTools', 'pg_dump', 'psql'],

@@ -88,6 +88,7 @@ export const independent: readonly string[] = [
   'ddl/{row-size,upgrade,upgrade-atomic,upgrade-default,upgrade-design,upgrade-in-place,upgrade-interval,upgrade-key,upgrade-window}',
   'ddl/{health,tools}/*',
   'ddl/kafka/operations',
+  'ddl/stores/redis-offsets',
   'docs/adoption/*',
   'docs/runbook',
   'systems/{clickhouse,kafkajs}',

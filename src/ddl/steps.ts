@@ -15,6 +15,7 @@ import {
   nameEffect,
   scheduleCalls,
   writeJoinsCompletion,
+  scriptsOffsets,
 } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
 import { describeAdoption, describeMissingOffset, describeRegistration } from './adoption.ts';
@@ -134,6 +135,17 @@ function listWorkerSteps({ profile }: Plan): readonly string[] {
   ];
 }
 
+const isScripted = ({ profile, selected }: Plan): boolean => scriptsOffsets(profile, designOf(selected));
+
+/** The steps for stored offsets without a rollback: every check comes before the first write. */
+const listScriptSteps = (hasKeys: boolean): readonly string[] => [
+  'Run one script per record. Stop it unless log_id matches and applied_offset is the offset of the preceding record.',
+  ...(hasKeys ? ['If the dedup key exists, the message is a duplicate: only set applied_offset.'] : []),
+  'Check types and arguments, and then apply the effect. A script does not roll back, so a retry repeats the writes before a failed one.',
+  `Set ${hasKeys ? 'the dedup key with its TTL, and then ' : ''}applied_offset to the record's offset, as the last write.`,
+  'Acknowledge the message. After a stopped script, an error, a reconnect, a failover or a restore, resume from the stored offset instead.',
+];
+
 function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonly string[] {
   const own = tables.filter(({ spec }) => spec !== consumerOutboxTable);
   const steps = own.flatMap(({ context }) => context.steps);
@@ -149,16 +161,15 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
   if (log === undefined && !tables.some(({ spec }) => commitsWithEffect(plan.profile, spec))) {
     return [...words, `Apply the effect. ${separateNote}`, ...describeRecord(plan), acknowledge];
   }
+  const resume = log && [
+    'On assignment, read the stored offset and seek to the record after it. If log_id differs, stop and report both ids.',
+    ...log.assignmentNotes,
+    describeMissingOffset(log),
+  ];
+  const start = resume ? [resume.join(' ')] : [];
+  if (isScripted(plan)) return [...start, ...listScriptSteps(steps.includes('insert-key'))];
   return [
-    ...(log
-      ? [
-          [
-            'On assignment, read the stored offset and seek to the record after it. If log_id differs, stop and report both ids.',
-            ...log.assignmentNotes,
-            describeMissingOffset(log),
-          ].join(' '),
-        ]
-      : []),
+    ...start,
     'Begin a transaction.',
     ...words,
     'Apply the effect in the same transaction.',
@@ -274,7 +285,7 @@ export function describeSide(plan: Plan, side: Side): readonly (readonly string[
   if (side === 'consumer' && keysOwnRow(plan))
     return [...describeRow(plan), ...(outbox ? [describeTable(plan, outbox)] : []), ...workers];
   if (side === 'producer' && tables.length === 0) return [];
-  const batch = side === 'consumer' ? describeBatch(plan, listBatchSteps) : [];
+  const batch = side === 'consumer' && !isScripted(plan) ? describeBatch(plan, listBatchSteps) : [];
   return [
     ...tables.map((table) => describeTable(plan, table)),
     [`Steps of the ${side}`, ...numberSteps(listSteps(plan, tables, side))],
@@ -298,7 +309,8 @@ export function printSteps(plan: Plan, sides: readonly Side[], problems: readonl
     ...describeSetup(plan, sides),
     ...(sides.includes('consumer')
       ? [
-          ...(design.components ?? [design]).map(({ summary }) => summary),
+          // The summary of stored offsets speaks of a transaction.
+          ...(isScripted(plan) ? [] : (design.components ?? [design]).map(({ summary }) => summary)),
           ...describeAcknowledgement(plan),
           ...listRequirements(plan),
           ...describeAdoption(plan),

@@ -6,9 +6,12 @@ import {
   findStore,
   type Plan,
   type Step,
+  storeOf,
   type TableRole,
   type TableSpec,
   hasSecondEffect,
+  keysAreSeparate,
+  writesByScript,
 } from '../model/index.ts';
 import { findOwningLibrary } from '../model/inputs.ts';
 import { keysOwnRow, listSpecs } from './design.ts';
@@ -36,8 +39,8 @@ function readStoreName({ profile: { inputs } }: Plan, side: Side): string | unde
 const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
   keys: ['redis', 'mongodb', 'dynamodb'],
   claims: ['redis', 'mongodb', 'dynamodb'],
-  offsets: ['mongodb', 'dynamodb'],
-  'dedup-table': ['mongodb', 'dynamodb'],
+  offsets: ['redis', 'mongodb', 'dynamodb'],
+  'dedup-table': ['redis', 'mongodb', 'dynamodb'],
   'call-results': [],
   outbox: [],
   'consumer-outbox': [],
@@ -46,11 +49,17 @@ const codedRoles: Readonly<Record<TableRole, readonly DdlTarget[]>> = {
 /** The handler steps that the non-SQL code implements. A table that needs any other step falls back to `steps`. */
 const codedSteps: ReadonlySet<Step> = new Set(['insert-key', 'claim-key', 'complete-claim', 'advance-offset']);
 
+/** Offsets must stay with the effect, and Redis cannot stand in for a database whose transactions roll back. */
+const keepsOffsetsElsewhere = (plan: Plan): boolean =>
+  listSpecs(plan, 'consumer').some(({ role }) => role === 'offsets') &&
+  (!writesByScript(plan.profile) || keysAreSeparate(plan.profile));
+
 function hasCode(plan: Plan, target: DdlTarget, side: Side): boolean {
   if (isDialect(target)) return true;
   // The code for the other stores has a place for only one effect.
   if (hasSecondEffect(plan.profile)) return false;
   if (side === 'consumer' && keysOwnRow(plan)) return findStore(target)?.rowId !== undefined;
+  if (target === 'redis' && keepsOffsetsElsewhere(plan)) return false;
   const specs = listSpecs(plan, side);
   const isCoded = ({ role, steps }: TableSpec): boolean =>
     codedRoles[role].includes(target) && steps(plan.profile).every((step) => codedSteps.has(step));
@@ -94,7 +103,9 @@ export function explainSteps(plan: Plan, requested: DdlTarget | undefined): read
   if (listSpecs(plan, 'consumer').length === 0 && designOf(plan.selected).hasUniqueRow !== true) return [];
   const [name, database] = [requested ?? readStoreName(plan, 'consumer'), databaseOf(plan.profile)];
   const store = name === database?.id ? database : findEngine(name);
-  const reason =
+  const lack =
     store === undefined ? 'The profile names no known database' : `There is no code for this design on ${store.name}`;
+  const isMoved = requested === 'redis' && storeOf(plan.profile) !== store && keepsOffsetsElsewhere(plan);
+  const reason = isMoved ? 'Redis stores offsets only with the effect and the keys in Redis (--database redis)' : lack;
   return [`${reason}, so the handler steps are given in words. Use --for postgres or --for mysql for SQL.`];
 }

@@ -56,6 +56,10 @@ test.each([
   ['--preset small-webhooks --short --upgrade', /cannot be combined with --upgrade/],
   ['--preset sqs-fifo-to-dynamodb --schema billing', /--schema: applies only to PostgreSQL and MySQL/],
   ['--preset service-bus-to-sql --upgrade', /--upgrade: applies only to PostgreSQL, MySQL and Redis/],
+  [
+    '--source kafka --database redis --throughput 10/s --resend-delay none --window 7d --upgrade',
+    /planner chose stored offsets.*--design inbox-table/s,
+  ],
   ['--source sqs --database redis --throughput 10/s --upgrade', /installed dedup window is unknown.*Set --window/s],
   ['--preset payments-ledger --for oracle', /--for/],
   ['--preset payments-ledger --directory a --output b.sql', /--output: does not apply to --directory/],
@@ -105,7 +109,12 @@ test.each([
     'no code for this design on MongoDB',
     'Call the provider with the key',
   ],
-  ['--preset payments-ledger --for redis', 'There is no code for this design on Redis', 'seek to the record after it'],
+  ['--preset payments-ledger --for redis', 'Redis stores offsets only with the effect', 'seek to the record after it'],
+  [
+    '--preset payments-ledger --store redis --design stored-offsets',
+    'no code for this design on Redis',
+    'Begin a transaction',
+  ],
   ['--preset small-webhooks --set inbox.store=cassandra --design inbox-table', 'Cassandra', 'loses the message'],
 ])('ddl %s says why it gives the steps in words', async (flags, reason, step) => {
   const { code, stdout, stderr } = await run(flags);

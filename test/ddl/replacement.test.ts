@@ -47,6 +47,8 @@ describe.each(['--directory dedup', '--output dedup'])('%s', (output) => {
     [`${queue} --effect call --for redis`, '--design claim --window 10d'],
     ['--source sqs --set effect.system=stripe --throughput 5/s --for mysql', '--design provider-key --window 10d'],
     [log, '--design stored-offsets-only'],
+    ['--source kafka --database redis --throughput 2000/s --resend-delay none', '--design inbox-table --window 7d'],
+    ['--source kafka --database redis --throughput 2000/s', '--design stored-offsets --resend-window 6h'],
   ])('%s does not replace the files of %s', async (service, installed) => {
     const cwd = folderWith();
     const line = `${service} ${output}`;

@@ -1,8 +1,9 @@
 // Prints the `ddl` output for a dedup store without SQL, such as Redis: Lua or JavaScript code, with instructions in
 // comments. `problems` are the plan's findings, which are printed below the title.
+import { InputError } from '../../errors/input-error.ts';
 import { cleanupOf, commitsWithEffect, findStore, type Plan, storeOf } from '../../model/index.ts';
 import { printQuantity } from '../../units/index.ts';
-import { describeAdoption } from '../adoption.ts';
+import { adoptionPage, describeAdoption } from '../adoption.ts';
 import { describeBatch } from '../batch/words.ts';
 import { describeChoice } from '../choice.ts';
 import { comment, joinBlocks } from '../comments.ts';
@@ -33,6 +34,11 @@ function readDesign(plan: Plan, { id }: StoreCode, { upgrade = false }: DdlOptio
   const tables = listSpecs(plan, 'consumer').map((spec) => layOutTable(plan.profile, spec, store));
   const keys = tables.find(({ spec }) => spec.role !== 'offsets');
   const offsets = tables.find(({ spec }) => spec.role === 'offsets');
+  // Deployed scripts cannot be read, and no release that needs an upgrade stored offsets in Redis.
+  if (upgrade && id === 'redis' && offsets !== undefined && plan.review === undefined) {
+    const message = `the planner chose stored offsets, which cannot replace scripts for dedup keys. Name the design that you have deployed. To change it, see ${adoptionPage}`;
+    throw new InputError([{ place: '--upgrade', message, example: '--design inbox-table' }]);
+  }
   if (upgrade && keys !== undefined) requireStatedWindow(keys);
   const claimSeconds = keys?.context.steps.includes('claim-key') === true ? readClaimSeconds(plan) : undefined;
   return {

@@ -1,12 +1,19 @@
-// Generates the Lua scripts that store dedup keys and claims in Redis or Valkey.
+// Generates the Lua scripts that store dedup keys, claims and offsets in Redis or Valkey.
 import { countCharacters, listKeyColumns } from '../../model/inputs.ts';
+import { describeMissingOffset, describeRegistration, missingOffsetError } from '../adoption.ts';
+import type { Log } from '../log.ts';
 import { isJsonArray, listKeyParts, listUnsetValues } from '../message-key.ts';
 import {
+  describeAdvance,
   describeLostClaim,
+  describeResume,
   listClaimOutcomes,
   listOutcomes,
+  type Module,
+  previousNote,
   releaseNote,
   type Snippet,
+  startNote,
   type StoreCode,
   type StoreKeys,
   tokenNote,
@@ -134,31 +141,131 @@ return 'released'`,
   ];
 }
 
-function describeNames({ layout, keyColumns }: StoreKeys, upgrade: boolean): readonly string[] {
+/**
+ * Lua that stops unless the record follows the stored offset. Offsets are compared as text, because a Lua number is a
+ * double, which holds neither a Kafka offset above 2^53 nor a Kinesis sequence number.
+ */
+const printFence = (key: string): string => `local log_id, previous, offset = ARGV[1], ARGV[2], ARGV[3]
+local from, to = string.match(previous, '^0*(%d+)$') or '', string.match(offset, '^0*(%d+)$') or ''
+if #to < #from or (#to == #from and to <= from) then return redis.error_reply('ERR offset must follow previous') end
+if redis.call('GET', ${key}) ~= previous .. ':' .. log_id then return 'fenced' end
+`;
+
+/** The last write of a script, so that the record of a failed one is retried. */
+const printMove = (key: string): string => `redis.call('SET', ${key}, offset .. ':' .. log_id)\n`;
+
+const recordArguments = 'ARGV: message.log_id, message.previous, message.offset, amount';
+
+const printOffsets = (log: Log, keys: StoreKeys | undefined): readonly Snippet[] => [
+  {
+    name: 'add_partition',
+    notes: ['KEYS: offset key. ARGV: message.log_id, message.offset.', startNote, ...describeRegistration(log)],
+    code: `if ARGV[1] == '' or not string.match(ARGV[2], '${log.isNumeric ? '^%-?%d+$' : '^%d*$'}') then
+  return redis.error_reply('ERR pass log_id and an offset in digits')
+end
+return redis.call('SET', KEYS[1], ARGV[2] .. ':' .. ARGV[1], 'NX') and 'added' or 'exists'`,
+  },
+  {
+    name: 'resume_partition',
+    notes: [
+      'KEYS: offset key. ARGV: message.log_id.',
+      `Returns applied_offset as text. Run it on the primary. ${describeResume(log)}`,
+      ...log.assignmentNotes,
+      describeMissingOffset(log),
+    ],
+    code: `local stored = redis.call('GET', KEYS[1])
+if not stored then
+  return redis.error_reply('ERR ${missingOffsetError[0]}' .. KEYS[1] ..
+    '${missingOffsetError[1]}')
+end
+local applied_offset, log_id = string.match(stored, '^(%-?%d*):(.+)$')
+if not log_id then return redis.error_reply('ERR the offset key has a value that these scripts did not write') end
+if log_id ~= ARGV[1] then
+  return redis.error_reply('ERR The stored offset belongs to another log (' .. log_id .. ', not ' .. ARGV[1] .. '): ' ..
+    KEYS[1])
+end
+return applied_offset`,
+  },
+  {
+    name: 'advance_offset',
+    notes: [
+      `KEYS: offset key, account. ${recordArguments}.`,
+      `${describeAdvance(keys)} Without an effect, omit account and amount.`,
+      previousNote,
+      ...listOutcomes('applied', 'fenced'),
+      ...log.markerNotes,
+    ],
+    code: `${printFence('KEYS[1]')}if KEYS[2] or ARGV[4] then
+  ${printEffect('ARGV[4]')}end
+${printMove('KEYS[1]')}return 'applied'`,
+  },
+];
+
+function printRecord(keys: StoreKeys): Snippet {
+  const { windowSeconds, otherSeconds } = keys;
+  const window =
+    otherSeconds === undefined ? windowSeconds : `ARGV[5] == 'false' and ${otherSeconds} or ${windowSeconds}`;
+  return {
+    name: 'apply_once',
+    notes: [
+      `KEYS: dedup key, account, offset key. ${recordArguments}${otherSeconds === undefined ? '' : ', message.resendable'}.`,
+      previousNote,
+      ...listOutcomes('applied', 'duplicate', 'fenced'),
+      'After an INVALID_KEY error, dead-letter the message, and skip its record with advance_offset.',
+    ],
+    code: `${printFence('KEYS[3]')}${printState(keys)}if state == 'free' then
+  ${printEffect('ARGV[4]')}  redis.call('SET', KEYS[1], 1, 'EX', ${window})
+end
+${printMove('KEYS[3]')}return state == 'free' and 'applied' or 'duplicate'`,
+  };
+}
+
+function describeNames({ layout, keyColumns }: StoreKeys): readonly string[] {
   const parts = listKeyParts(layout);
   const owner = keyColumns.some(({ use }) => use === 'handler') ? 'handler' : 'consumer group';
   return [
     `In Redis, the dedup key is dedup:CONSUMER:${parts.join(':')}. For CONSUMER, choose a name of the ${owner} that never changes. The prefix keeps its keys apart from business data and from other consumers.${parts.length > 1 ? ' Only the last part may contain a colon.' : ''}`,
     `The plan sizes dedup keys of ${Math.round(countCharacters(listKeyColumns(layout)))} bytes, including the prefix.${keyColumns.some(({ use }) => use === 'prefix') ? '' : ' Check that --key-size counts it.'}`,
-    upgrade
-      ? 'These scripts also find keys that are stored under their old names. Stop the old workers before you start the new ones. After one dedup window, print the scripts without --upgrade.'
-      : 'Keys that are already stored under other names are not found. Keep passing those names, or print the scripts with --upgrade.',
   ];
 }
+
+const describeGroups = ({ context }: StoreKeys): readonly string[] =>
+  context.profile.inputs.has('inbox.key.groups')
+    ? ['The plan sizes ids in collections (inbox.key.groups), but this uses one key per id.']
+    : [];
+
+const runNote = 'Run each named script on its own with EVAL or EVALSHA. Redis needs no schema.';
+
+const buildOffsets = (log: Log, keys: StoreKeys | undefined): Module => ({
+  notes: [
+    runNote,
+    `The offset key is offset:consumer_group:topic:${log.partition}. Never give it a TTL. Pass every argument as text, and one record per call.`,
+    ...(keys ? [...describeNames(keys), ...describeGroups(keys)] : []),
+    'A script does not roll back. If a command fails, the earlier writes stay and the offset does not move, so a retry repeats them. Check types and arguments before the first write.',
+    'After an error that is not listed, a lost reply, a reconnect, a failover or a restore, discard the fetched records and resume. Redis loses offsets and effects together, so seeking recovers both.',
+    ...(keys ? ['Keys also expire in a snapshot, so after a restore its age counts as an outage.'] : []),
+    `On Redis Cluster, the partition is the hash tag, as in offset:billing:payments:{7}${keys ? ', dedup:billing:{7}:order-1' : ''} and {7}:account. Without it, the script fails with CROSSSLOT. Each account must belong to one partition${keys ? ', and a resend must reach the partition of its original' : ''}, also after you add partitions. Shards beyond the number of partitions stay empty.`,
+  ],
+  schema: [],
+  queries: [...printOffsets(log, keys), ...(keys ? [printRecord(keys)] : [])],
+});
 
 export const redisCode: StoreCode = {
   id: 'redis',
   subject: 'Lua for Redis and Valkey',
   extension: 'lua',
-  build: ({ keys, upgrade }) => {
-    if (keys === undefined) throw new Error('Redis has code only for keys');
-    const isGrouped = keys.context.profile.inputs.has('inbox.key.groups');
+  build: ({ keys, log, upgrade }) => {
+    if (log !== undefined) return buildOffsets(log, keys);
+    if (keys === undefined) throw new Error('Redis has code only for keys and offsets');
     return {
       notes: [
-        'Run each named script on its own with EVAL or EVALSHA. Redis needs no schema.',
-        ...describeNames(keys, upgrade),
+        runNote,
+        ...describeNames(keys),
+        upgrade
+          ? 'These scripts also find keys that are stored under their old names. Stop the old workers before you start the new ones. After one dedup window, print the scripts without --upgrade.'
+          : 'Keys that are already stored under other names are not found. Keep passing those names, or print the scripts with --upgrade.',
         'After an INVALID_KEY error, dead-letter the message. After any other error, do not acknowledge it.',
-        ...(isGrouped ? ['The plan sizes ids in collections (inbox.key.groups), but this uses one key per id.'] : []),
+        ...describeGroups(keys),
         'A key that is lost in a restart or failover lets its duplicate through.',
       ],
       schema: [],

@@ -33,6 +33,7 @@ export const defineRedis = (name: string, url: string): TestStore => ({
         const known: Readonly<Record<string, string>> = {
           'dedup key': locate(message),
           account: tag + String(message['account'] ?? 'account'),
+          'offset key': `${tag}offset:${message['topic']}:${message['partition_number'] ?? message['shard_id']}`,
           'old name of the dedup key': tag + nameKey('message_key', message),
         };
         const keys =
@@ -40,7 +41,11 @@ export const defineRedis = (name: string, url: string): TestStore => ({
             .exec(script)?.[1]
             ?.split(', ')
             .map((key) => known[key] ?? key) ?? [];
-        const values = [token, effect && (effect === 'working' ? '1' : 'not a number')];
+        const fields = /ARGV: (message\..+?)\. /.exec(script.replaceAll(/\n(?:-- )?/g, ' '))?.[1]?.split(', ');
+        const amount = effect && (effect === 'working' ? '1' : 'not a number');
+        const values = fields?.map((field) =>
+          field === 'amount' ? amount : String(message[field.replace('message.', '')]),
+        ) ?? [token, amount];
         const reply = client.eval(script, { keys, arguments: values.filter((value) => value !== undefined) });
         return v.parse(v.string(), await reply.catch(deadLetter));
       },

@@ -105,8 +105,11 @@ describe.each(moduleStores)('$name', ({ id, install }) => {
       expect(await run('applyOnce', { message_key }, { effect })).toBe('invalid');
     },
   );
+});
 
-  test.each([`--database ${id} --design stored-offsets`, `--for ${id}`])(
+describe.each(stores)('$name', ({ id, install }) => {
+  // Redis does not stand in for the database of another plan.
+  test.each([`--database ${id} --design stored-offsets`, ...(id === 'redis' ? [] : [`--for ${id}`])])(
     'with %s, the keys of the ledger outlast its outage of 2 h and a resend after 10 min',
     async (flags) => {
       const { run, age, clean } = await install(await writeFiles(`--preset payments-ledger ${flags}`));
@@ -153,7 +156,8 @@ describe.each(moduleStores)('$name', ({ id, install }) => {
   test('a message that upstream cannot resend gets the shorter window', async () => {
     const producer =
       '--set producer.upstreamHorizon=1h --set producer.upstreamShare=10% --set horizons.producerRetry=2min --set horizons.outage=none';
-    const flags = `--source kinesis --database postgres --throughput 500/s --design stored-offsets ${producer} --for ${id}`;
+    const database = id === 'redis' ? id : 'postgres';
+    const flags = `--source kinesis --database ${database} --throughput 500/s --design stored-offsets ${producer} --for ${id}`;
     const { run, readTtl } = await install(await writeFiles(flags));
     const partition = { consumer_group: 'ledger', topic: 'payments', log_id: 'log-1', shard_id: 'shard' };
     await run('addPartition', { ...partition, offset: '' });
