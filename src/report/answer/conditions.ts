@@ -4,6 +4,7 @@
 import {
   contextOf,
   type Design,
+  findResources,
   hasDedupTable,
   hasTable,
   limitsResends,
@@ -12,8 +13,9 @@ import {
   listSetup,
   type Plan,
   type Requirement,
+  scriptsOffsets,
 } from '../../model/index.ts';
-import { readOptionalChoice } from '../../model/inputs.ts';
+import { namePartition, readOptionalChoice } from '../../model/inputs.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { listLimitInputs } from '../sections/limits.ts';
 import { omitUndefined, templateText } from '../template.ts';
@@ -52,6 +54,16 @@ function listPremises(plan: Plan, design: Design): readonly Text[] {
 export interface Proviso {
   readonly kind: 'risk' | 'condition';
   readonly text: Text;
+}
+
+/** Adds the shards of a design whose scripts run on one shard each, because they decide how the user names all keys. */
+function addShards(plan: Plan, design: Design, proviso: Proviso | undefined): Proviso | undefined {
+  const { shards = 1 } = findResources(plan, design) ?? {};
+  if (shards === 1 || !scriptsOffsets(plan.profile, design)) return proviso;
+  const partition = namePartition(plan.profile) === 'shard' ? 'stream shard' : 'partition';
+  const resends = hasDedupTable(design) ? `, and a resend must reach the same ${partition}` : '';
+  const text = `Its ${shards} Redis shards need at least as many ${partition}s. All keys of a ${partition} need one hash tag${resends}.`;
+  return proviso ? { ...proviso, text: joinSentences([proviso.text, text]) } : { kind: 'risk', text };
 }
 
 export interface Conditions {
@@ -138,8 +150,9 @@ export function listConditions(plan: Plan, design: Design, depth: Depth, isAsked
         : undefined,
     ],
   ];
+  const condition: Proviso | undefined = first === undefined ? undefined : { kind: 'condition', text: first };
   return {
-    proviso: risk ? { kind: 'risk', text: risk } : first === undefined ? undefined : { kind: 'condition', text: first },
+    proviso: addShards(plan, design, risk ? { kind: 'risk', text: risk } : condition),
     actions: actions.flatMap(([place, text]) => (text ? { place, text } : [])),
     facts: all.filter((text) => text !== first),
     omitted: others.filter((each) => !printed.includes(each)).map(describe),

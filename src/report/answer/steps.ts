@@ -24,6 +24,7 @@ import {
   findOffsetsObjection,
   type Plan,
   dedupTable,
+  scriptsOffsets,
   storeName,
   describeSecondEffect,
 } from '../../model/index.ts';
@@ -132,23 +133,38 @@ function describePrimaryKey(plan: Plan, design: Design): Template {
   return `The primary key is (${period}, event id). Take both from the payload.`;
 }
 
+const insertId = "insert the event's id, and skip your writes if the id exists.";
+
+const transactionWords = {
+  offset: 'Update the offset in the same transaction as your writes, and roll back if another consumer has moved it.',
+  failure: 'a rollback',
+  id: `In that transaction, ${insertId}`,
+};
+
+const scriptWords = {
+  offset:
+    'Run one script per record. It cannot roll back, so first check your input and that no other consumer has moved the offset. Then make your writes, and set the offset last.',
+  failure: 'a failed script, a failover or a restore',
+  id: "In that script, skip your writes if the event's id exists, or else set the id after them.",
+};
+
 function listOffsetSteps(subject: Subject): readonly Step[] {
   const { fixed, design, listActions } = subject;
   const { profile } = fixed;
+  const words = scriptsOffsets(profile, design) ? scriptWords : transactionWords;
   const resume = findOffsetsObjection(profile)
     ? 'Skip the records up to it.'
-    : `Seek to it after a rollback, and when a ${namePartition(profile)} is assigned.`;
+    : `Seek to it after ${words.failure}, and when a ${namePartition(profile)} is assigned.`;
   const offset = writeStep(fixed, [
-    'Update the offset in the same transaction as your writes, and roll back if another consumer has moved it.',
+    words.offset,
     resume,
     ...listActions('progress'),
     ...describeScale(subject),
     ...describeAcknowledgement(fixed, design, true),
   ]);
-  const place = hasSeparateKeys(profile, design) ? `In ${storeName(profile)}` : 'In that transaction';
   const { only } = describeShare(fixed, design);
   const keys = [
-    `${place}, insert the event's id, and skip your writes if the id exists.`,
+    hasSeparateKeys(profile, design) ? `In ${storeName(profile)}, ${insertId}` : words.id,
     describePrimaryKey(fixed, design),
     ...describeKey(fixed, design, true),
     only && `Only ${only} need a row.`,

@@ -25,6 +25,33 @@ describe('the headline', () => {
   });
 });
 
+describe.each(['stored-offsets --resend-delay 10min', 'stored-offsets-only --resend-delay none'])(
+  '%s in Redis',
+  (design) => {
+    const line = `--source kafka --database redis --design ${design}`;
+
+    it('has the steps of a script, which cannot roll back', async () => {
+      const steps = await readSteps(`${line} --throughput 2000/s`);
+      expect(steps).toMatch(
+        /cannot roll back.*set the offset last.*failover or a restore.*same hash tag.*noeviction.*appendonly/,
+      );
+      expect(steps).not.toMatch(/transaction|rollback/);
+    });
+
+    it('has no transaction and no batch in the steps of ddl', async () => {
+      const text = await run('ddl', `${line} --throughput 2000/s --set inbox.messagesPerTransaction=50 --for steps`);
+      expect(flatten(text)).toContain('Run one script per record');
+      expect(flatten(text)).not.toMatch(/(?:a|same|one) transaction(?! marker)|batch/);
+    });
+
+    it('names its shards and the hash tag in the headline, if it needs several', async () => {
+      const readAt = async (rate: string) => readHeadline(await run('plan', `${line} --throughput ${rate}`));
+      expect(await readAt('200000/s')).toMatch(/Its \d+ Redis shards need at least as many partitions.*one hash tag/);
+      expect(await readAt('2000/s')).not.toContain('shards');
+    });
+  },
+);
+
 describe('the steps agree with the code of ddl', () => {
   it.each([
     [
