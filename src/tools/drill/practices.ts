@@ -1,7 +1,7 @@
 // Maps the `practices.*` inputs, which say how the user's consumer is written, to the behavior of a drill's consumers.
 // A `Deviation` is a departure from the generated SQL, such as storing the dedup key (the marker) before the effect.
 import type { DrillDocument } from './document.ts';
-import { usesStableSourceId } from '../../model/index.ts';
+import { usesStableSourceId, writesByScript } from '../../model/index.ts';
 import { readOptionalChoice, flag, isStated, type Profile } from '../../model/inputs.ts';
 import type { Deviation } from './consumer/config.ts';
 
@@ -29,7 +29,9 @@ function reproduce(profile: Profile, path: string, value: string): readonly Devi
 const listStated = (profile: Profile): readonly { readonly path: string; readonly value: string }[] =>
   [...profile.inputs.values()].flatMap(({ path, value }) => {
     const isPractice = (path.startsWith('practices.') || path === 'effect.then') && isStated(profile, path);
-    return isPractice && typeof value !== 'object' ? [{ path, value: String(value) }] : [];
+    // A drill runs SQL, which rolls back where a script does not.
+    const isScript = path === 'effect.system' && writesByScript(profile);
+    return (isPractice || isScript) && typeof value !== 'object' ? [{ path, value: String(value) }] : [];
   });
 
 export const listDeviations = (profile: Profile): readonly Deviation[] =>

@@ -53,6 +53,13 @@ test('a stated practice that a drill cannot reproduce is reported as such', () =
   expect(Object.fromEntries(practices)).toEqual({ 'practices.marker': true, 'practices.expiry': false });
 });
 
+test('a drill reports that it does not test an effect in Redis', () => {
+  const { profile } = planInbox({ 'effect.system': 'redis' });
+  expect(describePractices(profile, 'keyed-inbox')).toEqual([
+    { path: 'effect.system', value: 'redis', drilled: false },
+  ]);
+});
+
 test.each([1, 5, 16, 200])('a drill of %i faults stays within --rate and --rows', (crashes) => {
   const limits = { rate: 160, rows: 40_000 };
   const servers = { broker: parseBroker('embedded'), database: parseStore('pglite') };
