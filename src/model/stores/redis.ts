@@ -174,6 +174,15 @@ const bytes = {
   },
 } as const satisfies Record<string, FigureDeclaration>;
 
+/** An offset has a key of its own, even if ids are grouped. */
+const offsetBytes = {
+  'table.freshHeapBytesPerRow': { ...bytes['table.freshHeapBytesPerRow'], expression: 'table.redis.ownKey' },
+  'table.freshUniqueIndexBytesPerRow': {
+    ...bytes['table.freshUniqueIndexBytesPerRow'],
+    expression: 'table.redis.tables * table.redis.tableBytes',
+  },
+};
+
 /** Redis and Valkey: a key for each message, `SET key 1 NX EX seconds`. */
 export const redis: Store = {
   id: 'redis',
@@ -191,17 +200,7 @@ export const redis: Store = {
       ...withoutBloat(['UniqueIndex', 'SecondaryIndex']),
       ...rowBytes(['UniqueIndex', 'SecondaryIndex']),
     },
-    roles: {
-      // An offset has a key of its own, even if ids are grouped.
-      offsets: {
-        'table.freshHeapBytesPerRow': step('bytes per key: entry and strings', 'B/row', 'table.redis.ownKey'),
-        'table.freshUniqueIndexBytesPerRow': step(
-          'bytes per key: hash table',
-          'B/row',
-          'table.redis.tables * table.redis.tableBytes',
-        ),
-      },
-    },
+    roles: { offsets: offsetBytes },
     derived,
     settings,
     spaceFactor: storeConstants.redisGrowth.value,
