@@ -1,7 +1,8 @@
 import { lacksIdempotentProducer } from '../delivery/resends.ts';
-import { choice, flag, isOpen, type Profile } from '../inputs/profile.ts';
+import { choice, flag, isOpen, type Profile, quantity } from '../inputs/profile.ts';
 import type { Condition } from '../results/design.ts';
 import { writesByScript } from '../stores/index.ts';
+import { countShards } from '../tables/load-settings.ts';
 import { offsetsTable } from '../tables/offsets.ts';
 import {
   because,
@@ -42,6 +43,21 @@ const singleOwner = (context: DesignContext): Condition => ({
   ),
 });
 
+/** The keys of a partition share a hash slot, so a shard without a partition takes no load. */
+function listShardLimit({ profile }: DesignContext): readonly Condition[] {
+  const partitions = isOpen(profile, 'source.partitions') ? Infinity : quantity(profile, 'source.partitions');
+  if (countShards(profile) <= (partitions ?? Infinity)) return [];
+  return [
+    {
+      id: 'shards-have-partitions',
+      text: 'Each of the {provision.shards} shards of Redis has a partition.',
+      input: 'source.partitions',
+      isPractice: true,
+      ...unless(because('source.partitions')),
+    },
+  ];
+}
+
 const delayNote = 'Stored offsets need no window for redeliveries or replays.';
 
 export const storedPosition: Design = {
@@ -73,7 +89,7 @@ export const storedPosition: Design = {
     ...listClientSettings(context, true),
     commitsInOrder(context),
     staysOnOneLog(context),
-    ...(writesByScript(context.profile) ? listEvictionConditions(context) : []),
+    ...(writesByScript(context.profile) ? [...listEvictionConditions(context), ...listShardLimit(context)] : []),
   ]),
   drawback: () => 'Does not remove producer-side duplicates ({duplicates.hop1}).',
   explain: 'offsets',

@@ -16,6 +16,7 @@ import {
   hasPartitionedInbox,
   hasSeparateKeys,
   listConsumerTables,
+  scriptsOffsets,
 } from '../designs/design.ts';
 import { designOf, designs } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
@@ -98,7 +99,7 @@ function describeScale(
     writes?.value ?? 0,
   ];
   return {
-    ...(batch > 1 && { batch }),
+    ...(batch > 1 && !scriptsOffsets(profile, design) && { batch }),
     ...(shards > 1 && { shards }),
     ...(hasPartitionedInbox(design) && { partitionInterval: partitionLength(profile) }),
     ...(bytes > 0 && { bytes }),

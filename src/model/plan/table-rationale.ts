@@ -17,6 +17,7 @@ import {
   describeRowsAndBytes,
   when,
   describeOtherEffects,
+  scriptsOffsets,
 } from '../designs/design.ts';
 import { designs, hasDedupTable } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
@@ -33,7 +34,7 @@ import { countShards } from '../tables/load-settings.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 
-const outsideTransaction = 'Calls and messages that the handler sends outside the transaction.';
+const describeOutside = (unit: string): string => `Calls and messages that the handler sends outside the ${unit}.`;
 const crashBetweenWrites =
   'A crash between the key write and the effect, which loses or repeats up to {inbox.atRiskPerCrash}.';
 
@@ -52,17 +53,18 @@ function weighDedupTable({ profile, value }: DesignContext, design: Design): str
 export function explainOffsets(context: DesignContext, design: Design): Rationale {
   const { profile } = context;
   const hasKeys = hasDedupTable(design);
+  const unit = scriptsOffsets(profile, design) ? 'script' : 'transaction';
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
   const retries =
     flag(profile, 'producer.idempotent') === true
       ? 'Keep the idempotent producer on, which removes retries.'
       : 'Enable the idempotent producer, which removes retries.';
   const keys = hasKeys
-    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table${hasSeparateKeys(profile, design) ? '' : ' in that transaction'}, and skip the message if it exists.`
+    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table${hasSeparateKeys(profile, design) ? '' : ` in that ${unit}`}, and skip the message if it exists.`
     : 'No dedup table is needed, unless you use retry topics.';
   return {
     headline: [
-      'Store the offset in the same transaction as your writes, and resume from it. That removes redeliveries and replays of any age.',
+      `Store the offset in the same ${unit} as your writes, and resume from it. That removes redeliveries and replays of any age.`,
       ...when(isIdempotent, retries),
       keys,
     ],
@@ -91,7 +93,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
       ...when(hasKeys, 'Resends that arrive after their key has left the dedup table.'),
       'A recreated topic or a failover, after which offsets mean other records. Store the id of the log with each offset, and stop if it changes.',
       'Retry topics, unless every message has a dedup key and each retry topic has its own offset rows.',
-      describeOtherEffects(profile, outsideTransaction),
+      describeOtherEffects(profile, describeOutside(unit)),
     ],
   };
 }
@@ -170,7 +172,7 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
       ...when(isSeparate, crashBetweenWrites),
       `Duplicates that arrive after the window ({window.effective}): ${late}.`,
       `A database restore, which loses the messages since the backup unless you ${choice(profile, 'source.kind') === 'log' ? 'rewind the consumer group' : 'republish them'}.`,
-      describeOtherEffects(profile, outsideTransaction),
+      describeOtherEffects(profile, describeOutside('transaction')),
     ],
   };
 }

@@ -56,10 +56,9 @@ const listValues = ({ batch, shards }: Pick<Trial, 'batch' | 'shards'>): Values 
 
 type TryScale = (batch: number, shards: number) => Trial;
 
-/** Only a transaction can hold several messages. A script cannot, because it does not roll back if one of them fails. */
+/** Only a transaction can hold several messages. */
 export const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
   holdsEffect(profile) &&
-  storeOf(profile).scripts !== true &&
   flag(profile, 'effect.transactional') === true &&
   !isCall(profile) &&
   !hasTable(design, 'claims');

@@ -4,6 +4,7 @@
 import {
   contextOf,
   type Design,
+  dropsKeyPartitions,
   findResources,
   hasDedupTable,
   hasTable,
@@ -43,6 +44,10 @@ function listPremises(plan: Plan, design: Design): readonly Text[] {
   return omitUndefined([
     isBounded && !isLate
       ? templateText('An event that is published again comes within {window.configured}, or keeps its time.', plan)
+      : undefined,
+    // A partition that has been dropped takes no row, so such an event is rejected.
+    hasDedupTable(design) && dropsKeyPartitions(plan.profile, design)
+      ? templateText('No event, not even a new one, is older than {narrowCheck.window}.', plan)
       : undefined,
     design.explain === 'offsets' && !hasDedupTable(design)
       ? ['No message is published twice, not even after a producer restart (', { code: '--resend-delay' }, ').']

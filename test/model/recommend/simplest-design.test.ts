@@ -119,6 +119,17 @@ describe('the design', () => {
     expect(print({ ...values, design: 'inbox-table' })).toMatch(new RegExp(`partitioned inbox .* \\$${bill} `));
   });
 
+  test('has no tick with more shards of Redis than partitions', () => {
+    const busy = { ...kafka, database: 'redis', throughput: '50000/s', 'resend-delay': '10min' };
+    expect(['1', '12'].map((partitions) => planOf({ ...busy, partitions }).verdict.safe)).toEqual([false, true]);
+  });
+
+  test('has the age of an event in its headline if the dedup table is partitioned', () => {
+    const stated = { design: 'stored-offsets', 'inbox.shortWindow.retention': 'drop-partitions' };
+    const [headline] = flatten(print({ ...kafka, database: 'postgres', ...stable, ...stated })).split(' 1. ');
+    expect(headline).toContain('no event, not even a new one, is older than 1 d');
+  });
+
   test('has no fix with more memory than a node', () => {
     const busy = { source: 'sqs', throughput: '20000/s', 'inbox.memory': '16GB' };
     expect(flatten(print({ ...busy, database: 'redis' }))).toContain('Use 32 shards with 200 GB of memory each.');
