@@ -18,13 +18,18 @@ interface Bundle extends Asset {
 
 /**
  * The script and styles that an HTML report embeds, with their hashes for its Content Security Policy.
- * @param systems the module that takes the place of the full system records
+ * @param modules the smaller modules that take the place of generated ones, by their name
  */
-export async function generatePageAsset(systems: string): Promise<Bundle> {
+export async function generatePageAsset(modules: Readonly<Record<string, string>>): Promise<Bundle> {
   const replaceSystems: Plugin = {
     name: 'page-systems',
-    setup: (bundler) =>
-      bundler.onLoad({ filter: /generated[/\\]systems\.ts$/ }, () => ({ contents: systems, loader: 'ts' })),
+    setup: (bundler) => {
+      for (const [name, contents] of Object.entries(modules))
+        bundler.onLoad({ filter: new RegExp(String.raw`generated[/\\]${name}\.ts$`) }, () => ({
+          contents,
+          loader: 'ts',
+        }));
+    },
   };
   const [script, styles] = await Promise.all([
     bundle('src/page/page.ts', [replaceSystems]),

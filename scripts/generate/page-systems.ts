@@ -27,10 +27,11 @@ export function trimForPage(record: SystemRecord): SystemRecord {
 }
 
 /**
- * The module of the records for the page, where size matters more than loading time. Related systems repeat each
- * other's facts, sources, defaults and requirements, so each repeated text, list or object is a constant.
+ * A module for the page, where size matters more than loading time. Related systems repeat each other's facts, sources,
+ * defaults and requirements, so each repeated text, list or object is a constant.
+ * @param declare writes the export, given a function that prints one of the records
  */
-export function printForPage(records: readonly SystemRecord[]): string {
+function printShared(records: readonly unknown[], declare: (print: (record: unknown) => string) => string): string {
   const seen = new Set<string>();
   const repeated = new Set<string>();
   const count = (value: unknown): void => {
@@ -61,6 +62,16 @@ export function printForPage(records: readonly SystemRecord[]): string {
     const fields = Object.entries(value).map(([key, field]) => `${JSON.stringify(key)}:${print(field)}`);
     return `{${fields.join()}}`;
   }
-  const entries = records.map((record) => `[${JSON.stringify(record.id)}, () => (${print(record)})]`);
-  return `${constants.join('\n')}\nexport const systemRecords = new Map([${entries.join()}]);`;
+  const declaration = declare(print);
+  return `${constants.join('\n')}\n${declaration}`;
 }
+
+export const printForPage = (records: readonly SystemRecord[]): string =>
+  printShared(records, (print) => {
+    const entries = records.map((record) => `[${JSON.stringify(record.id)}, () => (${print(record)})]`);
+    return `export const systemRecords = new Map([${entries.join()}]);`;
+  });
+
+/** @param opening what precedes the list in its declaration, such as `names =` */
+export const printListForPage = (opening: string, list: readonly unknown[]): string =>
+  printShared(list, (print) => `export const ${opening} [${list.map(print).join()}];`);

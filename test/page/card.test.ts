@@ -43,7 +43,7 @@ it.each(presetNames())('the card of %s has every sentence of the answer in order
   })) {
     const words = plainText(sentence)
       .replaceAll(/(?<=--[\w-]+ \S+) (?=--)/g, ', ')
-      .replaceAll(/--set ([\w.]+)=\S+/g, '$1')
+      .replaceAll(/--set ([\w.]+)=[^\s)]+/g, '$1')
       .replaceAll(/--([a-z-]+)(?: [a-z-]+(?:,[a-z-]+)?(?=[).,]|$)| \d\w+)?/g, (_flag, name: string) =>
         resolveKey(name, readSourceKind(planned.profile)),
       );

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { printForPage, trimForPage } from '../../scripts/generate/page-systems.ts';
+import { printForPage, printListForPage, trimForPage } from '../../scripts/generate/page-systems.ts';
+import { libraries } from '../../src/generated/libraries.ts';
+import { systemNames } from '../../src/generated/names.ts';
 import { pageAsset } from '../../src/generated/page-asset.ts';
 import { systemRecords } from '../../src/generated/systems.ts';
 
@@ -28,3 +30,13 @@ test.each([
 ])('the script of the page has the fact %s %s', (key, isEmbedded) => {
   expect(pageAsset.script.includes(`"${key}":`)).toBe(isEmbedded);
 });
+
+test.each([[systemNames], [libraries]])(
+  'a list in the page equals the one that it was printed from: %#',
+  async (list) => {
+    const printed: { list: unknown } = await import(
+      `data:text/javascript;base64,${Buffer.from(printListForPage('list =', list)).toString('base64')}`
+    );
+    expect(printed.list).toEqual(list);
+  },
+);
