@@ -134,7 +134,7 @@ export {
 } from './plan/expense.ts';
 export { clearBillSaving, type Measure } from './recommend/clear-saving.ts';
 export { listOffers, type Offer } from './plan/offers.ts';
-export { findLargeSaving, findShorterMerge, type LargeSaving, measureOrderedIds } from './plan/large-saving.ts';
+export { findShorterMerge, type LargeSaving, listLargeSavings, measureOrderedIds } from './plan/large-saving.ts';
 export { describeSecondEffect } from './plan/second-step.ts';
 export { findRival, measureUsualRival, listRivals } from './plan/rival.ts';
 export { type PricedQuestion, findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';

@@ -89,21 +89,21 @@ function findIntervalSaving(row: ComparedDesign, load: LoadMeasure): LargeSaving
 }
 
 /**
- * Finds the change to the design to build that saves most, if any saving is large.
+ * Finds the change to the design to build that saves most, and the cheapest other billing mode, if they save much.
  * @param taken the inputs that the summary already suggests elsewhere, which are not suggested again
  */
-export function findLargeSaving(comparison: DesignComparison, taken: readonly string[] = []): LargeSaving | undefined {
+export function listLargeSavings(comparison: DesignComparison, taken: readonly string[] = []): readonly LargeSaving[] {
   const { rows, toBuild: row, load } = comparison;
-  if (row === undefined) return undefined;
+  if (row === undefined) return [];
   const { design, plan } = row;
-  const interval = findIntervalSaving(row, load);
-  if (interval !== undefined) return interval;
+  const interval = taken.includes(intervalInput) ? undefined : findIntervalSaving(row, load);
+  if (interval !== undefined) return [interval];
   const wanted = measures[load];
   // No change saves more of the bill than the design adds to it.
   const isWorthSearching = wanted.some((measure) =>
     matters(measure === 'bill' ? (row.figures.cost?.value ?? 0) : readExpense(row, measure), measure),
   );
-  if (design.tables.length === 0 || design.key !== plan.selected.key || !isWorthSearching) return undefined;
+  if (design.tables.length === 0 || design.key !== plan.selected.key || !isWorthSearching) return [];
   const tried = listChanges(contextOf(plan.profile), design)
     .filter((change) => isOffered(plan.profile, change) && !taken.includes(change.input))
     .filter(({ input }) => input !== 'inbox.window' || !rows.some(({ isShortened }) => isShortened))
@@ -115,8 +115,13 @@ export function findLargeSaving(comparison: DesignComparison, taken: readonly st
       .toSorted((one, other) => readExpense(one.result, measure) - readExpense(other.result, measure))
       .map((each) => ({ ...each, measure, baseBill: each.result.baseBill })),
   );
-  const saving = large.find(({ change }) => addsNoProblem(plan, change));
-  return saving && applyToRival(saving, findRival(comparison));
+  // A billing mode needs no change to any code, so a larger saving does not take its place.
+  return [true, false]
+    .flatMap(
+      (isMode) =>
+        large.find(({ change }) => (change.input === 'cost.service') === isMode && addsNoProblem(plan, change)) ?? [],
+    )
+    .map((saving) => applyToRival(saving, findRival(comparison)));
 }
 
 function applyToRival(saving: LargeSaving, rival: ComparedDesign | undefined): LargeSaving {

@@ -1,8 +1,9 @@
 // Finds the clear savings that the planner does not choose, because they change the user's handler or database, or
 // rest on a condition. The summary names each with its flags.
-import { canRaise, countDelivered, findUsualBatch } from '../capacity/remedies.ts';
+import { SECONDS } from '../../units/index.ts';
+import { canRaise, countDelivered, findLargestBatch, findUsualBatch } from '../capacity/remedies.ts';
 import { nameChoice } from '../designs/choices.ts';
-import { type Design, dropsKeyPartitions, hasTable, haveSameTables } from '../designs/design.ts';
+import { type Design, dropsKeyPartitions, hasPartitionedInbox, hasTable, haveSameTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
 import { flag, findOwningLibrary, type Profile, quantity, type Values } from '../inputs/profile.ts';
 import { clearlyBelow, matters } from '../recommend/clear-saving.ts';
@@ -13,11 +14,12 @@ import { batchInput, canBatch, shardInput } from '../recommend/scale.ts';
 import { digestBytes, shardFactors } from '../recommend/thresholds.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
+import { intervalInput } from '../tables/time-partitions.ts';
 import { type ComparedDesign, needsEventTime } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { type Suggestion, suggestValues } from './suggestion.ts';
 
-export type OfferKind = 'batch' | 'shards' | 'digest' | 'partitions' | 'design';
+export type OfferKind = 'batch' | 'shards' | 'digest' | 'interval' | 'partitions' | 'design';
 
 interface Candidate {
   readonly kind: OfferKind;
@@ -32,15 +34,17 @@ export interface Offer extends Suggestion {
   readonly bills: readonly [now: number, then: number];
 }
 
-/** The usual batch, if the handler can commit one and has a smaller one. */
+/** The usual batch, or twice the present one if that is more. Undefined if the handler cannot commit a larger one. */
 export function findLargerBatch(profile: Profile, design: Design): number | undefined {
-  const batch = Math.floor(Math.min(findUsualBatch(profile), countDelivered(profile)));
-  const isPossible = canBatch({ profile }, design) && canRaise(profile, batchInput);
-  return isPossible && (quantity(profile, batchInput) ?? 1) < batch ? batch : undefined;
+  const [now, usual] = [quantity(profile, batchInput) ?? 1, findUsualBatch(profile)];
+  const batch = Math.floor(Math.min(now < usual ? usual : 2 * now, findLargestBatch(profile), countDelivered(profile)));
+  return canBatch({ profile }, design) && canRaise(profile, batchInput) && now < batch ? batch : undefined;
 }
 
+const hourly = { [intervalInput]: SECONDS.hour };
+
 /** Changes that keep the design. Shards can pay where whole nodes are bought, whose largest sizes cost most. */
-function listAdjustments({ plan: { profile }, design }: ComparedDesign): readonly Candidate[] {
+function listAdjustments({ plan: { profile }, design, interval = 0 }: ComparedDesign): readonly Candidate[] {
   const batch = findLargerBatch(profile, design);
   const isKeyLong = (quantity(profile, 'inbox.key.length') ?? 0) > 2 * digestBytes;
   const candidates: readonly (Candidate | false)[] = [
@@ -52,6 +56,7 @@ function listAdjustments({ plan: { profile }, design }: ComparedDesign): readonl
           values: { [shardInput]: factor * countShards(profile) },
         },
     ),
+    interval > SECONDS.hour && { kind: 'interval', values: hourly },
     isKeyLong && { kind: 'digest', values: { 'inbox.key.length': digestBytes } },
   ];
   return candidates.filter((each) => each !== false);
@@ -66,9 +71,10 @@ function listDesigns({ plan: { profile, provisioning }, design: own }: ComparedD
     .map(designOf)
     .flatMap((design) => {
       const values = { design: nameChoice(design) };
+      const isOther = !haveSameTables(design, own) && (isStable === true || !dropsKeyPartitions(profile, design));
       const candidates: readonly (Candidate | false)[] = [
-        !haveSameTables(design, own) &&
-          (isStable === true || !dropsKeyPartitions(profile, design)) && { kind: 'design', design, values },
+        isOther && { kind: 'design', design, values },
+        isOther && hasPartitionedInbox(design) && { kind: 'design', design, values: { ...values, ...hourly } },
         mayPartition &&
           hasTable(design, 'dedup-table') &&
           !dropsKeyPartitions(profile, design) && {

@@ -7,11 +7,11 @@ import {
   type DesignComparison,
   designOf,
   type Finding,
-  findLargeSaving,
   findQuestion,
   type Gate,
   keepsOwnDesign,
   findRival,
+  listLargeSavings,
   listOffers,
   listTables,
   once,
@@ -162,7 +162,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const offers = listOffers(comparison, question?.outcome);
   const offered = toBuild ? offers.map((offer) => describeOffer(offer, toBuild)) : [];
   const offeredInputs = offers.flatMap(({ values }) => Object.keys(values));
-  const saving = findLargeSaving(comparison, [
+  const savings = listLargeSavings(comparison, [
     ...offeredInputs,
     ...Object.keys(question?.row ? {} : (question?.values ?? {})),
   ]);
@@ -235,7 +235,8 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     ),
     labelLine('saving', [
       ...offered,
-      ...omitUndefined([saving ? describeSaving(saving, fixed) : describeShorterMerge(fixed)]),
+      ...savings.map((saving) => describeSaving(saving, fixed)),
+      ...omitUndefined([describeShorterMerge(fixed)]),
     ]),
     labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),
     ...caveats.parts,
@@ -251,7 +252,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     comparison,
     rows: table?.rows ?? (toBuild ? [{ ...toBuild, label: labelRow(toBuild) }] : []),
     rival,
-    savingInputs: [...offeredInputs, ...omitUndefined([saving?.change.input])],
+    savingInputs: [...offeredInputs, ...savings.map(({ change }) => change.input)],
     conditions: caveats.conditions,
     quotedLimits: [...conditions.quoted, ...caveats.quotedLimits],
     statedLimits: conditions.stated,

@@ -41,7 +41,7 @@ export function describeSaving({ change, measure, result, rival, baseBill }: Lar
 }
 
 /** What must hold for another design, but not for the one to build, as the end of a sentence. */
-function describeConditions({ kind, outcome }: Offer, toBuild: ComparedDesign): string {
+function describeConditions({ kind, values, outcome }: Offer, toBuild: ComparedDesign): string {
   const [{ resends, replays }, { profile }] = [outcome.reach, outcome.plan];
   const printTime = (seconds: number): string => printEstimate(seconds, 's');
   const conditions = [
@@ -56,7 +56,9 @@ function describeConditions({ kind, outcome }: Offer, toBuild: ComparedDesign): 
     hasTable(outcome.design, 'offsets') &&
       !hasTable(toBuild.design, 'offsets') &&
       `each ${namePartition(profile)} is processed in order`,
-    kind === 'partitions' && storeOf(profile).id === 'mysql' && 'no backup runs during a drop',
+    (kind === 'partitions' || intervalInput in values) &&
+      storeOf(profile).id === 'mysql' &&
+      'no backup runs during a drop',
     kind === 'shards' && 'your own data can be divided too',
   ].filter((condition) => condition !== false);
   return conditions.length === 0 ? '' : `, if ${joinWords(conditions)}`;
@@ -68,9 +70,10 @@ function nameOffer({ kind, values, outcome }: Offer, toBuild: ComparedDesign): s
   const change = {
     batch: `${values['inbox.messagesPerTransaction']} messages per transaction`,
     shards: `${values['provision.shards']} shards`,
+    interval: 'hourly partitions',
     digest: 'a SHA-256 digest of the key',
   }[kind];
-  return outcome.name === toBuild.name ? change : `${change} and ${nameAsAdvice(outcome.design)}`;
+  return outcome.design === toBuild.design ? change : `${change} and ${nameAsAdvice(outcome.design)}`;
 }
 
 /** A clear saving with its condition and its flags. */
@@ -78,7 +81,8 @@ export function describeOffer(offer: Offer, toBuild: ComparedDesign): Text {
   const [now, then] = offer.bills.map((bill) => printMoney(bill));
   const { profile, cost, figures } = toBuild.plan;
   const period = figures.get('provision.dataBytes')?.grows ? ' after a year' : '';
-  const basis = cost === undefined ? ` instead of ${now} on AWS` : '';
+  // The summary gives the present bill only with prices, and then only for a design with tables.
+  const basis = toBuild.figures.bill && !period ? '' : ` instead of ${now}${cost === undefined ? ' on AWS' : ''}`;
   const flags = Object.entries(offer.values).map(([input, value]) => ({ code: writeFlag(input, value, profile) }));
   return [
     `With ${nameOffer(offer, toBuild)} (`,

@@ -76,16 +76,15 @@ test.each(services)('no clear saving is hidden for %j', (values) => {
   expect({ bill, named, hidden }).toEqual({ bill, named, hidden: [] });
 });
 
+const units: Given = { 'inbox.key.length': 'B', 'inbox.retention.partition': 's' };
+
 test.each(services)('an offer has the bill of its own plan, with or without --cost, for %j', (values) => {
   const [priced, unpriced] = [{ ...values, cost: 'aws' }, values].map((each) =>
     listOffers(compareDesigns(plan(loadProfile({ values: each }))), undefined),
   );
   const planned = planPriced(values);
   const replanned = priced?.map((offer) => {
-    const flags = Object.entries(offer.values).map(([path, value]) => [
-      path,
-      `${value}${path === 'inbox.key.length' ? 'B' : ''}`,
-    ]);
+    const flags = Object.entries(offer.values).map(([path, value]) => [path, `${value}${units[path] ?? ''}`]);
     const { 'key-size': key, ...others } = values;
     const kept = offer.kind === 'digest' || key === undefined ? others : values;
     return [readBill(planned), readBill(planPriced({ ...kept, ...Object.fromEntries(flags) }))];

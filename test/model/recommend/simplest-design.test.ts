@@ -151,8 +151,17 @@ test.each<[Given, RegExp]>([
     { source: 'sqs', database: 'postgres', throughput: '250/s', effect: 'insert' },
     /--design inbox-table\), the bill after a year .* if duplicates come within 14 d/,
   ],
+  [
+    { source: 'pubsub', database: 'mysql', throughput: '9000/s', ...stable },
+    /--partition-interval 1h\), the bill is \$1,041\b.* if no backup runs during a drop/,
+  ],
   [{ source: 'rabbitmq', store: 'redis', effect: 'call', throughput: '100/s', 'key-size': '4kB' }, /digest of the key/],
 ])('the summary of %j offers a clear saving, with or without prices', (values, offer) => {
   expect(read(values, 'Saving')).toMatch(offer);
   expect(read({ ...values, cost: 'aws' }, 'Saving')).toMatch(offer);
+});
+
+test('a cheaper billing mode is named next to a larger saving', () => {
+  const saving = read({ source: 'kafka', database: 'aurora-postgres', throughput: '60000/s', cost: 'aws' }, 'Saving');
+  expect(saving).toMatch(/aws-aurora-io-optimized.*UUIDv7/);
 });
