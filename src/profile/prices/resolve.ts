@@ -68,16 +68,18 @@ export function resolvePricing(merged: Layer, sources: ProfileSources, base: Pro
 }
 
 /**
- * The provider's other billing modes for the same store, such as provisioned instead of on demand. A database server
- * has none, because a switch to another database service is a migration.
+ * The provider's other billing modes for the same store, such as provisioned instead of on demand. A switch to another
+ * database service is a migration, except between those on shared storage, such as Aurora Standard and I/O-Optimized.
  */
-const listOtherModes = (service: Service, catalog: readonly Service[]): readonly Service[] =>
-  isDatabaseServer(service)
-    ? []
-    : catalog.filter(
-        ({ provider, billing, stores }) =>
-          provider === service.provider && billing !== service.billing && stores.join() === service.stores.join(),
-      );
+function listOtherModes(service: Service, catalog: readonly Service[]): readonly Service[] {
+  const isMode = ({ id, billing }: Service): boolean =>
+    isDatabaseServer(service)
+      ? billing === 'shared-storage' && billing === service.billing && id !== service.id
+      : billing !== service.billing;
+  return catalog.filter(
+    (each) => each.provider === service.provider && each.stores.join() === service.stores.join() && isMode(each),
+  );
+}
 
 function loadPriceText(path: Statement, sources: ProfileSources, base: Profile | undefined): ProfileText {
   if (base?.priceFile !== undefined && base.inputs.get(path.path)?.value === path.value) return base.priceFile;
