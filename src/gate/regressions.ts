@@ -202,10 +202,13 @@ function compareRisk(now: Risk, baselines: readonly Protection[], { profile }: P
 function compareDelay(now: UncoveredDelay, base: Protection, baselines: readonly Protection[]): readonly string[] {
   const before = base.uncovered.find(({ id }) => id === now.id);
   const known = baselines.flatMap(({ uncovered }) => uncovered.filter(({ id }) => id === now.id));
-  const hasGrown = known.every(({ delay, window }) => now.delay - now.window > tolerance * (delay - window));
+  // Beside the assumed day, every short window leaves about the same gap, so the windows themselves are compared.
+  const hasGrown = known.every(({ delay, window }) =>
+    now.isAssumed ? tolerance * now.window < window : now.delay - now.window > tolerance * (delay - window),
+  );
   if (before === undefined || !hasGrown) return [];
-  const gap = printTime(before.delay - before.window);
-  return [`${describeDelay(now)} (in the baseline, the window was ${gap} too short)`];
+  const was = now.isAssumed ? printTime(before.window) : `${printTime(before.delay - before.window)} too short`;
+  return [`${describeDelay(now)} (in the baseline, the window was ${was})`];
 }
 
 const printTime = (seconds: number): string => printEstimate(seconds, 's');

@@ -1,4 +1,5 @@
 import { printEstimate, printQuantity } from '../../units/index.ts';
+import { chooseWindow } from '../capacity/covering-window.ts';
 import { defaultHeadroom } from '../capacity/demand-figures.ts';
 import { largestCache } from '../capacity/largest-size.ts';
 import { findTargetUtilization, sizeLoadAtLimit } from '../capacity/load.ts';
@@ -90,7 +91,8 @@ export const loadRules: readonly Rule[] = [
       const { profile, value } = context;
       const size = findCacheMetric(context);
       if (size === undefined || (value(size) ?? 0) <= largestCache) return undefined;
-      const shortestWindow = (value('window.advised') || Infinity) * (1 + constants.windowMargin.value);
+      const ofDelays = (value('window.advised') || Infinity) * (1 + constants.windowMargin.value);
+      const shortestWindow = Math.max(ofDelays, chooseWindow(context, []));
       const longestWindow =
         ((value('window.requested') ?? 0) * largestCache) / (value(size) ?? Infinity) / (1 + defaultHeadroom);
       // A peak can last for the whole of a window shorter than a day, so size such a window at the peak rate.
