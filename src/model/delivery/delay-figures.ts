@@ -133,24 +133,26 @@ export const horizons = cite(sections.window, {
 
 const delays = allDelays.map(({ metric }) => metric);
 const assumed = assumedDelays.map(({ metric }) => metric);
+/** `window.leastTtl` includes a resend that an outage delays. */
+const bounded = [...delays, ...assumed].filter((delay) => delay !== 'horizon.delayedResend');
 
 export const window = cite(sections.window, {
   'window.longestDelay': step(
     'longest bounded delay, stated or assumed',
     's',
-    `longest(${[...delays, ...assumed].map((delay) => `finite(${delay})`).join(', ')})`,
+    `longest(${bounded.map((delay) => `finite(${delay})`).join(', ')}, window.leastTtl)`,
   ),
   'window.leastTtl': {
     label: 'latest resend and an outage',
     unit: 's',
-    expression: 'ifGiven(memory.hasTtl, finite(longest(broker.required, assumed.resend) + narrowCheck.outageDelay))',
+    expression: 'longest(broker.required, assumed.resend) + narrowCheck.outageDelay',
     note: 'A TTL does not wait for consumers, so one that the planner chooses leaves room for an outage, by default of one hour.',
     isIntermediate: true,
   },
   'window.default': {
     label: 'default window',
     unit: 's',
-    expression: 'longest(usualWindow, ceil(longest(window.longestDelay, window.leastTtl) / oneDay) * oneDay)',
+    expression: 'longest(usualWindow, ceil(window.longestDelay / oneDay) * oneDay)',
     note: 'The longest bounded or assumed delay in whole days, and at least 7 d.',
     isIntermediate: true,
   },

@@ -3,6 +3,7 @@ import { type Design, hasPartitionedInbox, hasTable } from '../designs/design.ts
 import { designOf } from '../designs/index.ts';
 import { insertsRow } from '../designs/unique-row.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
+import { inputNumber } from '../evaluation/input-values.ts';
 import { bisect } from '../evaluation/intervals.ts';
 import { findOwningLibrary, type Profile, quantity } from '../inputs/profile.ts';
 import { listChallengers } from '../recommend/candidates.ts';
@@ -57,7 +58,8 @@ export function findDecidingRate(plan: Plan): DecidingRate | undefined {
   const { profile } = plan;
   const [design, now] = [designOf(plan.recommendation), quantity(profile, 'workload.throughput')];
   if (!now || findOwningLibrary(profile)) return undefined;
-  const isPriced = listChallengers(contextOf(profile)).some(
+  const read = (id: string): number => (plan.figures.get(id) ?? plan.steps.get(id))?.value ?? inputNumber(profile, id);
+  const isPriced = listChallengers(contextOf(profile, read)).some(
     ({ includes, competesWith }) => includes(design) || competesWith(design),
   );
   // On a queue, a limit on the size decides only between a unique key and an inbox.

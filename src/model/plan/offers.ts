@@ -1,7 +1,7 @@
 // Finds the clear savings that the planner does not choose, because they change the user's handler or database, or
 // rest on a condition. The summary names each with its flags.
 import { SECONDS } from '../../units/index.ts';
-import { canRaise, countDelivered, findLargestBatch, findUsualBatch } from '../capacity/remedies.ts';
+import { addListPrices } from '../cost/services.ts';
 import { nameChoice } from '../designs/choices.ts';
 import { type Design, dropsKeyPartitions, hasPartitionedInbox, hasTable, haveSameTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
@@ -10,7 +10,7 @@ import { clearlyBelow, matters } from '../recommend/clear-saving.ts';
 import { configureFor, reconfigure } from '../recommend/decision.ts';
 import { estimateBill } from '../recommend/price.ts';
 import { restate } from '../recommend/restate.ts';
-import { batchInput, canBatch, shardInput } from '../recommend/scale.ts';
+import { batchInput, findLargerBatch, shardInput } from '../recommend/scale.ts';
 import { digestBytes, shardFactors } from '../recommend/thresholds.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
@@ -32,13 +32,6 @@ export interface Offer extends Suggestion {
   readonly kind: OfferKind;
   /** The monthly bills without and with it: at the profile's prices, or else at the AWS list prices. */
   readonly bills: readonly [now: number, then: number];
-}
-
-/** The usual batch, or twice the present one if that is more. Undefined if the handler cannot commit a larger one. */
-export function findLargerBatch(profile: Profile, design: Design): number | undefined {
-  const [now, usual] = [quantity(profile, batchInput) ?? 1, findUsualBatch(profile)];
-  const batch = Math.floor(Math.min(now < usual ? usual : 2 * now, findLargestBatch(profile), countDelivered(profile)));
-  return canBatch({ profile }, design) && canRaise(profile, batchInput) && now < batch ? batch : undefined;
 }
 
 const hourly = { [intervalInput]: SECONDS.hour };
@@ -102,8 +95,9 @@ function estimateCandidate(profile: Profile, { values, design }: Candidate): num
 export function listOffers({ toBuild, rows }: DesignComparison, asked: ComparedDesign | undefined): readonly Offer[] {
   if (toBuild === undefined || toBuild.design.key !== toBuild.plan.selected.key) return [];
   const { plan } = toBuild;
+  if (!plan.figures.has('traffic.perSecond') || addListPrices(plan.profile) === undefined) return [];
   const now = estimateRow(toBuild);
-  if (!matters(now, 'bill') || now === Infinity || !plan.figures.has('traffic.perSecond')) return [];
+  if (!matters(now, 'bill') || now === Infinity) return [];
   const isClear = (bill: number): boolean => bill <= clearlyBelow(now, 'bill');
   const tried = [...listAdjustments(toBuild), ...(findOwningLibrary(plan.profile) ? [] : listDesigns(toBuild))]
     .filter(({ kind, design }) => kind !== 'design' || design !== asked?.design)

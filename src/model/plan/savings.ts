@@ -21,13 +21,12 @@ import { choice, findOwningLibrary, isOpen, type Profile, quantity, text, type V
 import { reconfigure } from '../recommend/decision.ts';
 import { restate } from '../recommend/restate.ts';
 import { weaknessOf } from '../recommend/guarantee.ts';
-import { batchInput } from '../recommend/scale.ts';
+import { batchInput, findLargerBatch } from '../recommend/scale.ts';
 import { allowsPartitions } from '../recommend/time-partitions.ts';
 import type { Saving, ServiceCost } from '../results/bill.ts';
 import type { Correction } from '../results/cure.ts';
 import { storeOf, findEngine, findStore, keysAreSeparate } from '../stores/index.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
-import { findLargerBatch } from './offers.ts';
 import { lacksKeyLoad } from './partial.ts';
 import { dedupTableWindowPath } from '../tables/shared-window.ts';
 

@@ -57,7 +57,7 @@ const listValues = ({ batch, shards }: Pick<Trial, 'batch' | 'shards'>): Values 
 type TryScale = (batch: number, shards: number) => Trial;
 
 /** Only a transaction can hold several messages. */
-export const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
+const canBatch = ({ profile }: Pick<DesignContext, 'profile'>, design: Design): boolean =>
   holdsEffect(profile) &&
   flag(profile, 'effect.transactional') === true &&
   !isCall(profile) &&
@@ -69,6 +69,13 @@ function listBatches({ profile }: Pick<DesignContext, 'profile'>): readonly numb
   const most = Math.floor(Math.min(findLargestBatch(profile), countDelivered(profile)));
   const sizes = batchFactors.map((factor) => Math.min(most, factor * findUsualBatch(profile)));
   return [...new Set(sizes)].filter((size) => size > 1);
+}
+
+/** The usual batch, or twice the present one if that is more. Undefined if the handler cannot commit a larger one. */
+export function findLargerBatch(profile: Profile, design: Design): number | undefined {
+  const [now, usual] = [quantity(profile, batchInput) ?? 1, findUsualBatch(profile)];
+  const batch = Math.floor(Math.min(now < usual ? usual : 2 * now, findLargestBatch(profile), countDelivered(profile)));
+  return canBatch({ profile }, design) && canRaise(profile, batchInput) && now < batch ? batch : undefined;
 }
 
 /**

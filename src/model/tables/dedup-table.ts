@@ -88,7 +88,7 @@ export const dedupTableFigures = cite(sections.dedupTable, {
   'narrowCheck.assumedCovered': step(
     'assumed resend delay that the window covers',
     's',
-    'ifGiven(narrowCheck.assumedDelay, shortest(either(narrowCheck.inboxWindow, narrowCheck.assumedArrival), narrowCheck.window))',
+    'ifGiven(narrowCheck.assumedArrival, shortest(either(narrowCheck.inboxWindow, narrowCheck.assumedArrival), narrowCheck.window))',
   ),
   'narrowCheck.required': {
     label: 'dedup table: longest delay',

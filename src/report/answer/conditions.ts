@@ -45,14 +45,20 @@ function listPremises(plan: Plan, design: Design): readonly Text[] {
     isBounded && !isLate
       ? templateText('An event that is published again comes within {window.configured}, or keeps its time.', plan)
       : undefined,
-    // A partition that has been dropped takes no row, so such an event is rejected.
-    hasDedupTable(design) && dropsKeyPartitions(plan.profile, design)
-      ? templateText('No event, not even a new one, is older than {narrowCheck.window}.', plan)
-      : undefined,
     design.explain === 'offsets' && !hasDedupTable(design)
       ? ['No message is published twice, not even after a producer restart (', { code: '--resend-delay' }, ').']
       : undefined,
   ]);
+}
+
+/**
+ * Adds the age of an event to the conditions on its time, if the dedup table has partitions. One that has been dropped
+ * takes no row, so an old event is rejected.
+ */
+function addEventAge(plan: Plan, design: Design, ofTime: readonly Text[]): readonly Text[] {
+  if (!hasDedupTable(design) || !dropsKeyPartitions(plan.profile, design)) return ofTime;
+  const age = `No event, not even a new one, ${ofTime.length > 0 ? 'may be' : 'is'} older than {narrowCheck.window}.`;
+  return [joinSentences([...ofTime, templateText(age, plan)])];
 }
 
 /** What the headline of a design says after its name: a risk that remains, or else the fact on which it stands. */
@@ -125,7 +131,10 @@ export function listConditions(plan: Plan, design: Design, depth: Depth, isAsked
   const facts = printed.filter(({ action }) => !action);
   const isOfDesign = ({ id, kind }: Requirement): boolean => kind === 'condition' && !setups.has(id);
   const isOfEventTime = ({ inputs }: Requirement): boolean => inputs.includes('producer.stableEventTime');
-  const premises = [...listPremises(plan, design), ...facts.filter(isOfEventTime).map(describe)];
+  const premises = [
+    ...listPremises(plan, design),
+    ...addEventAge(plan, design, facts.filter(isOfEventTime).map(describe)),
+  ];
   // In the order in which they can take the headline.
   const decisive = [...premises, ...omitUndefined([delay?.limit, delay?.more]).map(endSentence)];
   const ofDesign = facts.filter((each) => isOfDesign(each) && !isOfEventTime(each)).map(describe);

@@ -68,8 +68,8 @@ function nameOffer({ kind, values, outcome }: Offer, toBuild: ComparedDesign): s
   if (kind === 'partitions') return 'offsets + partitioned dedup table';
   if (kind === 'design') return nameAsAdvice(outcome.design);
   const change = {
-    batch: `${values['inbox.messagesPerTransaction']} messages per transaction`,
-    shards: `${values['provision.shards']} shards`,
+    batch: `${Number(values['inbox.messagesPerTransaction'])} messages per transaction`,
+    shards: `${Number(values['provision.shards'])} shards`,
     interval: 'hourly partitions',
     digest: 'a SHA-256 digest of the key',
   }[kind];
