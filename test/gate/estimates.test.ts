@@ -123,7 +123,12 @@ describe('a failed budget', () => {
     );
     expect(size?.note).toContain('design (stored-offsets) and resend-window (1 d)');
     expect([traffic?.note, met?.note]).toEqual([undefined, undefined]);
-    const stated = { ...busy, design: 'stored-offsets', 'inbox.shortWindow.length': '6 h' };
+    const stated = {
+      ...busy,
+      design: 'stored-offsets',
+      'inbox.shortWindow.length': '6 h',
+      'producer.upstreamHorizon': '10 min',
+    };
     expect((await judge(stated, 'provision.dataBytes <= 1 GB'))[0]?.note).not.toContain('the planner chose');
   });
 

@@ -237,7 +237,7 @@ const linear = words(`
   {inbox,outbox}.{maxRows,weekdayBytes} {plain,partitioned,expiring,calls,claims,short}Table.{maxRows,weekdayBytes}
   inbox.backlogRows {plain,partitioned,expiring,calls,claims}Table.backlogRows
   narrowCheck.{backlogRows,outageBytes} outage.inboxGrowth uniqueKey.{monthBytes,bytes} warehouse.monthBytes
-  inbox.{coveringRows,coveringBytes} consumer.instanceRate lease.deadLetteredPerDay
+  inbox.{coveringRows,coveringBytes} narrowCheck.limit consumer.instanceRate lease.deadLetteredPerDay
   outbox.{backlog,restartBacklog,rows,bytes,peakBytes,insertsPerSecond,updatesPerSecond,deletesPerSecond}
   outbox.{deadRows,deadEntries,replayMean,replayWorst,copiedPerDay} duplicates.outboxRelayWorst
   outbox.cleanup.{rowsPerRun,rowsAfterRestart,utilisation} outage.atRisk observed.duplicatesPerDay
@@ -275,7 +275,7 @@ const unmoved = words(`
   outbox.{bytesPerRow,claimsABatch,copies,refusedSend} outbox.slot.{walPerSecond,held,timeToFull}
   outbox.cleanup.{batchesPerRun,fullRunTime,ceilingBackToBack,ceiling}
   horizon.{producerRetry,upstream,outbox,redelivery,outage,replay,deadLetter} outage.redeliveryDelay redelivery.oneTimeout
-  assumed.{replay,deadLetter,redelivery} window.advised
+  assumed.{replay,deadLetter,redelivery} window.{advised,leastTtl}
   window.{default,configured,requested,effective,mean,required,coverage,shortfall,byGenerations} keys.{window,coverage} broker.{window,required}
   memory.{period,surest,longest,missedShare,replayWithin} effect.{dedupWindow,repeatedByLostAnswer} retention.{effective,longestOutage}
   overhead.{transactionTime,inboxLow,inboxHigh,offsetLow,offsetHigh} inbox.itemSize outbox.relayCapacity

@@ -66,6 +66,7 @@ export function deriveWith(inputs: Inputs, sizingOf: SizingOf): Inputs {
     runsOf(inputs, inbox, figures),
     observedOf(inputs, traffic),
     coveringOf(
+      inputs,
       figures,
       horizons['window.requested'],
       longestOf(horizons['window.required'], read(inputs, 'replay.withoutEnd')),
@@ -225,15 +226,19 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
   const required = longestOf(...delays);
   const retryDays = roundedDown(horizons['horizon.redelivery'] / DAY);
   const assumed = {
-    'assumed.replay': DAY * roundedUp((read(inputs, 'replay.segmentLife') + read(inputs, 'replay.reach')) / DAY),
+    'assumed.replay': DAY * roundedUp((read(inputs, 'source.segmentTime') + read(inputs, 'replay.reach')) / DAY),
     'assumed.deadLetter':
-      firstGiven(read(inputs, 'deadLetter.before'), 0) + read(inputs, 'deadLetter.longestRetention'),
+      firstGiven(read(inputs, 'deadLetter.before'), horizons['horizon.redelivery'], 0) +
+      read(inputs, 'deadLetter.longestRetention'),
     'assumed.redelivery':
       horizons['horizon.redelivery'] < DAY
         ? Number.NaN
         : onlyWith(read(inputs, 'deadLetter.followsRetries'), (retryDays + 7) * DAY),
   };
-  const chosen = chosenWindow([...delays, ...Object.values(assumed)]);
+  // A TTL that nobody states also holds the last resend while consumers are down, for an hour unless that is stated.
+  const down = firstGiven(lag, onlyWith(read(inputs, 'memory.assumesOutage'), 3600));
+  const leastTtl = onlyWith(read(inputs, 'memory.hasTtl'), longestOf(resend, read(inputs, 'assumed.resend')) + down);
+  const chosen = chosenWindow([...delays, ...Object.values(assumed), leastTtl]);
   const configured = firstGiven(statedWindow(inputs), chosen);
   return {
     ...horizons,
@@ -244,6 +249,7 @@ function horizonsOf(inputs: Inputs, traffic: Traffic, drainRate: number, retried
     'sender.retryTime': givesUp,
     'outage.drainTime': drain,
     'outage.atRisk': rate * read(inputs, 'producer.requestTimeout'),
+    'window.leastTtl': leastTtl,
     'window.default': chosen,
     'window.configured': configured,
     'window.uncleaned': firstGiven(heldInAYear(inputs, 'inbox'), heldInAYear(inputs, 'narrowCheck')),
@@ -486,11 +492,13 @@ function shortWindowsOf(inputs: Inputs, retry: number, lag: number) {
   const padded = (seconds: number): number => (seconds < 300 ? seconds + 60 : seconds * 1.2);
   const retained = (seconds: number, stated: string, least = Number.NaN): number =>
     onLog(firstGiven(heldInAYear(inputs, 'narrowCheck'), read(inputs, stated), longestOf(padded(seconds), least)));
-  // A window that the planner chooses also holds an assumed resend, without a margin.
+  // A window that the planner chooses also holds an assumed resend. Only a TTL gives it room on its way and a margin.
   const guess = read(inputs, 'narrowCheck.assumedDelay');
-  const window = retained(longest, 'inbox.shortWindow.length', guess);
+  const asked = read(inputs, 'narrowCheck.inboxWindow');
+  const forGuess = firstGiven(asked, read(inputs, 'memory.hasTtl') > 0 ? padded(guess + transit) : guess);
+  const window = retained(longest, 'inbox.shortWindow.length', forGuess);
   // Of an assumed resend, only the part that arrives within the window counts.
-  const caught = guess + transit > window ? window : guess + transit;
+  const caught = onlyWith(guess + transit, shortestOf(firstGiven(asked, guess + transit), window));
   return {
     'narrowCheck.relayDelay': onLog(relay),
     'narrowCheck.transitDelay': onLog(transit),
@@ -862,11 +870,16 @@ function together(...states: readonly Inputs[]): Inputs {
   return sums;
 }
 
-function coveringOf(known: Inputs, configured: number, required: number) {
+function coveringOf(inputs: Inputs, known: Inputs, configured: number, required: number) {
   const window = longestOf(configured, required);
+  const bytesPerSecond = read(known, 'inbox.plainBytes') / configured;
   return {
+    'narrowCheck.limit': onlyWith(
+      read(inputs, 'source.partitions'),
+      (bytesPerSecond * longestOf(window, read(known, 'window.advised'))) / 4,
+    ),
     'inbox.coveringRows': read(known, 'inbox.insertsPerSecond') * window,
-    'inbox.coveringBytes': (read(known, 'inbox.plainBytes') / configured) * window,
+    'inbox.coveringBytes': bytesPerSecond * window,
   };
 }
 

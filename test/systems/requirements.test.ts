@@ -238,7 +238,7 @@ describe('warehouses', () => {
 it.each([
   [{}, 1],
   [{ design: 'inbox-table', window: '24h' }, 1],
-  [{ window: '1h' }, 1 / 24],
+  [{ window: '1h', 'resend-delay': '45min' }, 1 / 24],
   [{ window: '30d' }, 30],
 ])('an HTTP API with %j keeps keys for as long as it promises', (values, days) => {
   const { verdict, figures } = planQuickly({ source: 'http', database: 'postgres', throughput: '40/s', ...values });

@@ -285,7 +285,7 @@ test('the summary mentions the assumed single shard only if it rules out stored 
   const line = 'plan --source kinesis --database dynamodb --throughput 120000/s';
   // With the usual retention, the inbox wins at any partition count.
   expect((await run(line)).text).not.toContain('one shard');
-  const { text } = await run(`${line} --set source.retention=365d --set inbox.key.length=200B`);
+  const { text } = await run(`${line} --set source.retention=200d --set inbox.key.length=200B`);
   expect(text).toContain('Let them expire by TTL');
   expect(text).toContain('The log has one shard (--partitions).');
 });
@@ -385,7 +385,7 @@ test('the summary says that sizes on SQL Server are calculated', async () => {
 });
 
 test('terabytes of RAM lead the summary, with a window that covers the delays', async () => {
-  const flags = '--source service-bus --effect call --set inbox.store=redis --throughput 180000/s';
+  const flags = '--source service-bus --effect call --set inbox.store=redis --throughput 180000/s --resend-delay none';
   const document = await planned(flags);
   expect(problems(document)).toEqual(['warning store.large-in-memory']);
   expect(document.corrected?.changes).toMatchObject([{ input: 'inbox.window', value: 3600 }]);

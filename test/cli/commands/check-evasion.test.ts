@@ -184,7 +184,7 @@ it('does not treat a non-idempotent update as idempotent because the stated desi
 });
 
 describe('a deleted timeout', () => {
-  const bare = refunds.replace('10 d', 'none');
+  const bare = `${refunds.replace('10 d', 'none')}resend-delay: none\n`;
   const withSource = (settings: string, text = bare): string => text.replace('sqs', `sqs, ${settings}`);
   // Ten deliveries of 2 h take 20 h.
   const slow = withSource('lease: 2 h');

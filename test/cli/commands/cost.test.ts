@@ -57,10 +57,10 @@ test('without a stated instance, plan, check and diff lead with the cost of the 
   expect((await run('diff week.yaml busy.yaml')).stdout).toContain(`+$${((busy ?? 0) - (week ?? 0)).toFixed(2)} per`);
 });
 
-test('a plan without --cost suggests the flag and shows no prices', async () => {
+test('a plan without --cost suggests the flag, and shows prices only for a clear saving', async () => {
   const { stdout } = await run('plan --preset payments-ledger --full');
   expect(stdout).toContain('--cost');
-  expect(stdout).not.toMatch(/\$|USD/);
+  expect(stdout.replace(/^Saving .*\n(?: {13}.*\n)*/m, '')).not.toMatch(/\$|USD/);
 });
 
 test('JSON has the vCPUs and IOPS of the chosen size', async () => {

@@ -21,14 +21,12 @@ async function readDays(files: Record<string, string>, ...flags: string[]) {
 }
 
 describe('Kafka', () => {
-  // 1 GiB is 10.7 million messages of 100 B.
   test.each<[Given, number]>([
     [{}, 14],
     [{ throughput: '300/s' }, 14],
     [{ partitions: '12' }, 14],
-    // 25 msg/s in each partition fill a segment in 4.97 d.
-    [{ throughput: '300/s', partitions: '12' }, 12],
-    [{ throughput: '300/s', partitions: '12', 'message-size': '1 kB' }, 8],
+    // A quiet partition does not fill its segment, however busy the others are.
+    [{ throughput: '300/s', partitions: '12', 'message-size': '1 kB' }, 14],
     [{ 'source-retention': '1 d' }, 8],
     [{ 'source-retention': '1 d', 'source.segmentTime': '1 h' }, 7],
     [{ replay: '3 d' }, 7],
@@ -40,16 +38,9 @@ describe('Kafka', () => {
     expect(daysOf({ source: 'kafka', ...values })).toBe(days);
   });
 
-  test("a preset's partitions do not shorten the window", () => {
-    const windowOf = (values: Given) =>
-      plan(loadProfile({ preset: 'kafka-to-postgres', values })).figures.get('window.effective')?.value;
-    // 500 msg/s in 12 partitions fill a segment in 2.98 d.
-    expect([windowOf({}), windowOf({ partitions: '12' })]).toEqual([14 * day, 10 * day]);
-  });
-
   test.each([
     ['topic.properties', 'retention.ms=604800000\nsegment.ms=2592000000\n', 37],
-    ['topic.properties', 'retention.ms=604800000\npartitions=1\nsegment.bytes=10485760\n', 8],
+    ['topic.properties', 'retention.ms=604800000\npartitions=1\nsegment.bytes=10485760\n', 14],
     ['server.properties', 'broker.id=1\nlog.retention.hours=168\nlog.roll.hours=24\n', 8],
     ['server.properties', 'broker.id=1\nlog.retention.hours=168\nlog.roll.hours=24\nlog.roll.ms=172800000\n', 9],
   ])('reads the segment from %s with %j', async (name, text, days) => {
@@ -125,7 +116,7 @@ test('a full disk shortens no window below the chosen one while a redrive has no
       ?.fix?.options.flat()
       .map(({ input }) => input);
   expect(listFixedInputs({})).toEqual(['inbox.freeDisk']);
-  expect(listFixedInputs({ redrive: '1 h' })).toContain('inbox.window');
+  expect(listFixedInputs({ redrive: '1 h', 'resend-delay': '10 min' })).toContain('inbox.window');
 });
 
 test.each(['kafka', 'sqs', 'sqs-fifo', 'oban'])('a saving on %s shortens a window only to the chosen one', (source) => {

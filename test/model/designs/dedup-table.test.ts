@@ -116,7 +116,7 @@ describe('the inbox stays the recommendation', () => {
     [
       'upstream resends for longer than the window',
       { 'producer.upstreamShare': '100%', 'producer.upstreamHorizon': '8 d', 'producer.stableEventTime': 'true' },
-      'no fewer than an inbox',
+      'a quarter of an inbox',
     ],
   ])('where %s', (_why, given, reason) => {
     const planned = planOf({ ...kinesis, ...given });

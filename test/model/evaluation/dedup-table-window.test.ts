@@ -34,8 +34,8 @@ describe("the dedup table's window", () => {
   test('rests on an assumption while one delay is unknown, and is not marked as covered', () => {
     const plan = behindRelay({}, { producer: { upstreamRetryRate: '1%' } });
     expect(plan.dedupTableWindow?.covered).toBeUndefined();
-    // 10 min of resends and a relay outage of 1 h.
-    expect(plan.figures.get('narrowCheck.safeWindow')?.value).toBeCloseTo(4200 * 1.2);
+    // Only the relay outage of 1 h gets a margin.
+    expect(plan.figures.get('narrowCheck.safeWindow')?.value).toBeCloseTo(3600 * 1.2);
     expect(judgeWindow(plan)).toMatch(/^1 d covers [^.]*, as assumed/);
     expect(summarize(plan)).toContain(
       'if resends and relay outages together delay a duplicate by at most 1 d (--resend-delay)',

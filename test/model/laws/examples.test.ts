@@ -20,8 +20,8 @@ test.each([
   [`source=rabbitmq ${late} practices.dropsFailedRecords=false consumer.errorRate=1%`, ''],
   ['source=rabbitmq worker_concurrency=4', 'warning progress.on-receipt'],
   [`source=celery ${late} task_reject_on_worker_lost=false`, 'warning design.requirement-broken'],
-  ['source=queue window=9min', 'warning window.resend-not-covered'],
-  ['source=queue window=10min', ''],
+  ['source=queue window=23h', 'warning window.resend-not-covered'],
+  ['source=queue window=1d', ''],
   ['source=queue window=9min resend-delay=5min', ''],
   ['source=queue window=9min resend-delay=none', ''],
   ['source=kafka effect=upsert', ''],
@@ -32,7 +32,7 @@ test.each([
   ['source=kafka-share-group max-deliveries=1', 'warning delivery.not-retried'],
   ['source=jetstream max-deliveries=1 redrive=1d', ''],
   ['source=queue library=pg-transactional-outbox window=forever', 'failure inbox.set-never-expires'],
-  ['source=rabbitmq library=masstransit window=1h max-deliveries=5', ''],
+  ['source=rabbitmq library=masstransit window=1h max-deliveries=5 resend-delay=none', ''],
   ['source=rabbitmq library=masstransit window=20min max-deliveries=5', 'failure window.not-covered'],
   ['source=rabbitmq consumer.errorRate=0.5%', 'warning consumer.errors-repeat-work'],
   ['source=rabbitmq consumer.errorRate=0.5% source.queueType=quorum', ''],
@@ -60,7 +60,8 @@ test.each([
 test.each<[Given, Given, number]>([
   [{ window: '7d' }, { window: '7min' }, 1],
   [{ window: '7min' }, { window: '1min' }, 1],
-  [{ window: '7d' }, { window: '10min' }, 0],
+  [{ window: '7d' }, { window: '10min' }, 1],
+  [{ window: '7d' }, { window: '1d' }, 0],
   [{ window: '5min' }, { window: '7min' }, 0],
   [{ window: '7min', 'resend-delay': 'none' }, { window: '7min' }, 0],
   [{ window: '7min' }, { window: '7min', 'resend-delay': '8min' }, 1],
@@ -72,14 +73,14 @@ test.each<[Given, Given, number]>([
 });
 
 test.each([
-  ['--window 1h --set consumer.offsetReset=earliest', /✓.*retains records for at most 1 h/, /Harmless/],
-  ['--source kafka --database delta --window 1h --set auto.offset.reset=earliest', /✓.*batch's oldest event/, /! /],
+  ['--window 1d --set consumer.offsetReset=earliest', /✓.*retains records for at most 1 d/, /Harmless/],
+  ['--source kafka --database delta --window 1d --set auto.offset.reset=earliest', /✓.*batch's oldest event/, /! /],
   [
     '--source kafka --database snowflake --window 1h',
     /if an event that is published again comes within 1 h.*reset=none or earliest/,
     /oldest event alone/,
   ],
-  ['--window 10s', /Keys last 10 s/, /or earliest|as you asked/],
+  ['--window 10s', /Keys last 10 s.*Keep ids for 10 s/, /or earliest|✓/],
   [
     '--source kafka --database delta --window 1h --replay 3d --resend-delay 30min',
     /covers your resends \(30 min\) and replays \(3 d\)\./,

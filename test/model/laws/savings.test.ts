@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { loadProfile, plan, type Plan, renderText } from '../../../src/index.ts';
 import { compareDesigns, countShards, listOffers, unprinted } from '../../../src/model/index.ts';
+import { printArgument } from '../../../src/profile/input-names.ts';
 import { readSummary } from '../../report/plan/summary-parts.ts';
 import { byEffort } from '../../effort.ts';
 import type { Given } from '../given.ts';
@@ -76,15 +77,13 @@ test.each(services)('no clear saving is hidden for %j', (values) => {
   expect({ bill, named, hidden }).toEqual({ bill, named, hidden: [] });
 });
 
-const units: Given = { 'inbox.key.length': 'B', 'inbox.retention.partition': 's' };
-
 test.each(services)('an offer has the bill of its own plan, with or without --cost, for %j', (values) => {
   const [priced, unpriced] = [{ ...values, cost: 'aws' }, values].map((each) =>
     listOffers(compareDesigns(plan(loadProfile({ values: each }))), undefined),
   );
   const planned = planPriced(values);
   const replanned = priced?.map((offer) => {
-    const flags = Object.entries(offer.values).map(([path, value]) => [path, `${value}${units[path] ?? ''}`]);
+    const flags = Object.entries(offer.values).map(([path, value]) => [path, printArgument(path, value)] as const);
     const { 'key-size': key, ...others } = values;
     const kept = offer.kind === 'digest' || key === undefined ? others : values;
     return [readBill(planned), readBill(planPriced({ ...kept, ...Object.fromEntries(flags) }))];

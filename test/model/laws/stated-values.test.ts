@@ -87,7 +87,7 @@ describe('a window next to Redis on a log', () => {
     [{ window: undefined, 'inbox.window': '24h' }, 86_400],
     [{ 'resend-window': '2h' }, 7200],
     // The path sizes only the inbox that a stated design is compared with.
-    [{ window: undefined, 'inbox.window': '2h', design: 'stored-offsets' }, 86_400],
+    [{ window: undefined, 'inbox.window': '2h', design: 'stored-offsets' }, 30 * 3600],
     // In the database of the offsets, a window caps the assumed 1 d, and lengthens it only if no replay is that old.
     [{ store: 'postgres', window: '2h' }, 7200],
     [{ store: 'postgres', window: '3d' }, 86_400],

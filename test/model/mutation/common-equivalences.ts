@@ -2,11 +2,6 @@ import type { Equivalence } from './judge.ts';
 
 export const commonEquivalences: readonly Equivalence[] = [
   {
-    figures: /^assumed\.deadLetter$/,
-    change: /→ (?:total|longest)\(deadLetter\.before, noTime\)$/,
-    because: 'no age is below 0',
-  },
-  {
     figures: /^window\.uncleaned$/,
     change:
       /^either\([^()]+\) → (?:longest|shortest|either)\((?:inbox\.isUncleaned, narrowCheck|narrowCheck\.isUncleaned, inbox)\.isUncleaned\)$/,

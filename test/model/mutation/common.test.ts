@@ -66,7 +66,7 @@ const corners: readonly Inputs[] = [
     'horizons.redelivery',
     'horizons.replay',
     'horizons.deadLetter',
-    'replay.segmentLife',
+    'source.segmentTime',
     'deadLetter.longestRetention',
   ].flatMap((delay) =>
     [1, Number.NaN].map((followsRetries) => ({

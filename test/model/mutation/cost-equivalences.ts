@@ -29,7 +29,7 @@ export const costEquivalences: readonly Equivalence[] = [
   {
     figures: /^cost\.writesQuantity$/,
     change:
-      /→ provision\.writesPerSecond \* (?:one(?:Year|Day|Hour|Minute)|usualWindow|leastResendDelay|assumed\w+|\w+Statement|\w+Flush|busyHostDelay|mongodbRewriteTime|batchedMessageTime) \/ oneRow > 0$/,
+      /→ provision\.writesPerSecond \* (?:one(?:Year|Day|Hour|Minute)|usualWindow|assumed\w+|\w+Statement|\w+Flush|busyHostDelay|mongodbRewriteTime|batchedMessageTime) \/ oneRow > 0$/,
     because: 'the condition only asks whether there are writes, and positive factors do not change that',
   },
   {

@@ -9,7 +9,7 @@ export const tableEquivalences: readonly Equivalence[] = [
   {
     figures: /insertsPerSecond$/,
     change:
-      /→ 0 \* (?:table\.rows|oneRow \/ (?:oneYear|oneDay|oneHour|oneSecond|usualWindow|leastResendDelay|assumed\w+|\w+Statement|\w+Flush|busyHostDelay|mongodbRewriteTime|batchedMessageTime))$/,
+      /→ 0 \* (?:table\.rows|oneRow \/ (?:oneYear|oneDay|oneHour|oneSecond|usualWindow|assumed\w+|\w+Statement|\w+Flush|busyHostDelay|mongodbRewriteTime|batchedMessageTime))$/,
     because: 'the other factors only give the zero a unit',
   },
   {

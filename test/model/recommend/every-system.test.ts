@@ -71,8 +71,8 @@ function violations(given: Given): readonly string[] {
     ({ rule, level, basis }) =>
       level === 'failure' && capacityRule.test(rule) && !(basis === 'assumed' && warned.has(rule)),
   );
-  const useless = listRemedies(first).filter(({ input, value, limit }) =>
-    listLimits(plan(withValues(first.profile, { [input]: value }), quick)).includes(limit),
+  const useless = listRemedies(first).filter(({ input, value, with: others, limit }) =>
+    listLimits(plan(withValues(first.profile, { [input]: value, ...others }), quick)).includes(limit),
   );
   return [
     ...missingCapabilities(first),

@@ -166,8 +166,8 @@ test('the thresholds of the worked example match its formulas', () => {
   const value = (input: string): number | undefined => flipPoints.find((crossing) => crossing.input === input)?.value;
   // 2,000 msg/s over 24 partitions are 83.3 a partition: 12 ms each.
   expect(value('effect.transactionTime')).toBeCloseTo(0.012, 9);
-  // The dedup table peaks at 1.1 times its window, which is 1.2 times the delay.
-  expect(value('producer.upstreamHorizon')).toBeCloseTo(604_800 / 1.1 / 1.2, 0);
+  // The dedup table peaks at 1.1 times its window, which is 1.2 times the delay, and may take a quarter of the inbox.
+  expect(value('producer.upstreamHorizon')).toBeCloseTo(604_800 / 4 / 1.1 / 1.2, 0);
   // The limit of 1,000 rows/s comes first: 100 GB of 120 B rows over seven days are 1,378 rows/s.
   expect(value('workload.throughput')).toBeCloseTo(1000, 3);
 });

@@ -89,7 +89,7 @@ it.each([
   [`${kafka} --set outbox.store=redis`, '!', 'shares no transaction'],
   [`${powertools}messageId`, '✗', 'Do not use the MessageId'],
   [`${powertools}powertools_json(body).messageId`, '✓', 'Built into Powertools'],
-  [`${rabbit} --library wolverine`, '✗', 'Raise KeepAfterMessageHandling to 1 h'],
+  [`${rabbit} --library wolverine`, '✗', 'Raise KeepAfterMessageHandling to 1 d'],
   // A timeout of 30 min that is checked once a minute.
   [`${rabbit} --library masstransit`, '✗', 'a redelivery after 31 min'],
   // 9 h + 48 h

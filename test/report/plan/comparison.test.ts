@@ -236,7 +236,7 @@ it('keeps the conditions of the recommendation apart from those of a design that
 });
 
 it('does not urge a change to a design for which the stated window is too short', () => {
-  const text = say({ ...kafka, throughput: '20/s', design: 'stored-offsets', window: '1 h' });
+  const text = say({ ...kafka, throughput: '20/s', design: 'stored-offsets', window: '1 h', 'resend-delay': '10 min' });
   expect(text).toMatch(/✓ Your design .*→ offsets \+ dedup table .* all 1 h .* an inbox misses older replays/);
   expect(text).not.toMatch(/Recommended|Otherwise recommended|--design/);
 });

@@ -134,7 +134,7 @@ describe('the question', () => {
     // Partitions would not save enough to be recommended.
     ['--source rabbitmq --database postgres --throughput 400/s --window 3d', /^$/],
     [
-      '--source kafka --database redis --throughput 2000/s --cost aws',
+      '--source kafka --database redis --throughput 2000/s --cost aws --set source.failover=true',
       /\$1,199 a month instead of \$19,179: --replay 1d --window 1d$/,
     ],
     ['--source pubsub --database snowflake --throughput 33000/s', /reads 7\.13 GB: --resend-delay 1h --window 2h$/],
@@ -147,7 +147,7 @@ describe('the question', () => {
     [`${kafka} 50/s`, /^How far back can a replay go\? .*: --replay 1d --window 1d$/],
     ['--source event-hubs --database postgres --throughput 100/s', /^How late can a resend come/],
     [
-      '--source rabbitmq --database postgres --throughput 40/s --library masstransit',
+      '--source rabbitmq --database postgres --throughput 40/s --library masstransit --resend-delay none',
       /redriven\? .*: --redrive 3d --set DuplicateDetectionWindow=4d$/,
     ],
     [`${kafka} 2000/s --resend-delay 10min`, /^$/],
@@ -170,8 +170,8 @@ describe('the question', () => {
     [
       `${kafka} 20000/s --effect insert`,
       [
-        ['How late can a resend come?', '--resend-delay 1d'],
         ["Do your rows already have a unique key on the event's id?", '--effect update'],
+        ['How late can a resend come?', '--resend-delay 1d'],
         ["Does a resend keep the event's time?", '--stable-event-time=false'],
       ],
     ],
@@ -189,7 +189,7 @@ describe('the question', () => {
         ['How late can a failed message be redriven?', '--redrive 4d'],
       ],
     ],
-  ])('of %s is first about the resend delay, then about the design, and last about a saving', async (line, steps) => {
+  ])('of %s is first about what the design rests on, and then about a saving', async (line, steps) => {
     const words = line.split(' ');
     for (const [question, answer = ''] of steps) {
       expect(/^.*?\?/.exec(readQuestion(await run(words)))?.[0]).toBe(question);

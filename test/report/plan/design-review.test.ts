@@ -41,8 +41,8 @@ describe('the window for an unknown resend delay', () => {
   });
 
   it('is never below the delays that are known', async () => {
-    // (10 min + 2 d) × 1.2
-    expect(await run(`${kafka} 2000/s --set outbox.outage=2d`)).toContain('Delete ids after 2.41 d');
+    // 2 d × 1.2
+    expect(await run(`${kafka} 2000/s --set outbox.outage=2d`)).toContain('Delete ids after 2.4 d');
   });
 
   it('is not shortened for a full disk, which only a stated delay relieves', async () => {

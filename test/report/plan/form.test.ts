@@ -46,7 +46,7 @@ const labels = [
   'Your table',
   'Measured',
 ];
-const mostLines = { Why: 3, Decide: 3, 'Decide first': 3, Provision: 3, Saving: 2 };
+const mostLines = { Why: 3, Decide: 3, 'Decide first': 3, Provision: 3 };
 
 const variants: readonly Given[] = [
   {},

@@ -1,7 +1,11 @@
 import type { Plan } from '../../../src/model/index.ts';
 
-/** Every printed line, at the width of the text. */
-export const countLines = (text: string): number => text.trimEnd().split('\n').length;
+/** The printed lines at the width of the text, except those of "Saving", which is never cut. */
+export const countLines = (text: string): number =>
+  text
+    .replace(/^Saving .*\n(?: {13}.*\n)*/m, '')
+    .trimEnd()
+    .split('\n').length;
 
 /** The limits of a summary apply to plans without a problem or a price, because neither is ever cut. */
 export const isOrdinary = ({ findings, cost }: Plan): boolean =>

@@ -79,12 +79,13 @@ describe('the question', () => {
   });
 
   it('names what its answer raises', async () => {
-    expect(readPart(await print(`${kafka} --resend-delay 2d`), 'Decide')).toMatch(/, but takes 238 GB/);
+    expect(readPart(await print(`${kafka} --resend-delay 7d --cost aws`), 'Decide')).toMatch(/, but takes 370 GB/);
   });
 
   it('names the design for a later resend, which the plan then recommends', async () => {
-    expect(readPart(await print(kafka), 'Decide')).toContain('For 7 d, use an inbox table.');
-    expect(readHeadline(await print(`${kafka} --resend-delay 7d`))).toContain('Recommended: inbox table');
+    const unpriced = '--source kafka --throughput 2000/s';
+    expect(readPart(await print(unpriced), 'Decide')).toContain('For 7 d, use an inbox table.');
+    expect(readHeadline(await print(`${unpriced} --resend-delay 7d`))).toContain('Recommended: inbox table');
   });
 
   const call = '--source sqs --database postgres --throughput 5/s --effect';

@@ -162,7 +162,7 @@ describe('a service on SQS at 10,000 msg/s', () => {
     const line = `plan ${plain} --design time-partitioned-inbox`;
     const { stdout } = await run(line);
     expect(stdout).toMatch(
-      /→ partitioned inbox .* 8,600 .*Saving .*--partition-interval 1h\) lowers the IOPS to 1,400/,
+      /→ partitioned inbox .* 8,600 .*Saving .*--partition-interval 1h\), the bill is \$704 instead of/,
     );
     expect((await run(`${line} --partition-interval 1h`)).stdout).toMatch(
       /→ hourly partitioned inbox \S+ 925 GB 1,400/,
@@ -225,8 +225,8 @@ describe('next to stored offsets', () => {
       const row = summarize(planWith(values)).comparison.findLast(
         ({ partitionInterval }) => partitionInterval !== null,
       );
-      // Kafka retains 7 d. A partition fills its segment in 1.24 d at 1,200 msg/s, and in under a day at the others.
-      const days = window === '7d' ? 7 : rate === 1200 ? 9 : 8;
+      // Kafka retains 7 d, and a segment stays open for 7 d more.
+      const days = window === '7d' ? 7 : 14;
       expect(row).toMatchObject({ window: days * day, rows: rate * days * day, misses: [] });
       const stated = { ...values, design: 'time-partitioned-inbox', window: `${days}d` };
       const [daily, hourly] = ['1d', '1h'].map((each) =>
@@ -242,7 +242,7 @@ describe('next to stored offsets', () => {
 
   test('the plain inbox covers the replays if a resend can have a new event time', () => {
     const text = say({ ...log, throughput: '2000/s', window: '3d', 'stable-event-time': 'no' });
-    expect(text).toMatch(/inbox table, your 3 d .* 3 d 3 d inbox table 1,382,400,000 207 GB \S+ 8 d 8 d/);
+    expect(text).toMatch(/inbox table, your 3 d .* 3 d 3 d inbox table 2,419,200,000 363 GB \S+ 14 d 14 d/);
     expect(text).not.toContain('partitioned inbox');
   });
 
@@ -252,15 +252,15 @@ describe('next to stored offsets', () => {
       ['inbox-table', 3 * day, null, false],
       ['stored-offsets-only', null, null, false],
       ['stored-offsets', day, null, true],
-      ['time-partitioned-inbox', 8 * day, hour, false],
+      ['time-partitioned-inbox', 14 * day, hour, false],
     ]);
   });
 
   test('the chart draws the inbox that covers the replays', () => {
     const planned = planWith({ ...log, throughput: '2000/s', window: '3d', 'partition-interval': '1d' });
     const chart = unwrap(renderSizeChart(planned, answerOf(planned)).text.replaceAll(/<[^>]*>/g, ' '));
-    // 2,000 msg/s × (8 d + 1 d) × 150 B
-    expect(chart).toContain('Partitioned inbox 233 GB');
+    // 2,000 msg/s × (14 d + 1 d) × 150 B
+    expect(chart).toContain('Partitioned inbox 389 GB');
     expect(chart).not.toContain('not at this rate');
   });
 });

@@ -115,9 +115,7 @@ describe('resend-window', () => {
 
 describe('a large saving', () => {
   it.each([
-    // This summary has no room for the saving.
-    [`${mysql} --full`, '50 messages per transaction', '--set inbox.messagesPerTransaction=50'],
-    [`${redis} --window 7d`, '--window 1d', '--window 1d'],
+    [`${redis} --window 7d`, '--window 2d', '--window 2d'],
     [
       `${sqs} 3000/s --design inbox --stable-event-time=false --cost aws`,
       'A UUIDv7 as the id (--key-order time-ordered)',
@@ -162,7 +160,7 @@ it.each([
   ],
   [
     '--preset payments-ledger --design inbox --full',
-    /Saving A UUIDv7 as the id \(--key-order time-ordered\) lowers the IOPS to 510\./,
+    /Saving .*A UUIDv7 as the id \(--key-order time-ordered\) lowers the IOPS to 510\./,
   ],
   [
     `${kafka} 2000/s --resend-delay 10min`,

@@ -72,7 +72,7 @@ test.each([
 
 test.each([
   ['the assumed day', 10 * minute, 'partitions: 24\n', day],
-  ['a stated delay', 2.5 * day, 'resend-delay: 4d\n', 1.2 * 4 * day],
+  ['a stated delay', 2.5 * day, 'resend-delay: 4d\ndesign: stored-offsets\n', 1.2 * 4 * day],
 ])('--write does not shorten %s', async (_, resend, profile, window) => {
   const { written, summary } = await planAfterWriting(resend, profile);
   expect(written).toContain(profile);
@@ -81,14 +81,17 @@ test.each([
 });
 
 test('after --write, an inbox window that the log shows to be too short is unsafe', async () => {
-  const profile = 'design: inbox-table\nwindow: 1h\nreplay: none\n';
+  const profile = 'design: inbox-table\nwindow: 1h\nreplay: none\nresend-delay: 30min\n';
   expect((await planAfterWriting(10 * minute, profile)).summary.safe).toBe(true);
   expect((await planAfterWriting(5 * hour, profile)).summary.safe).toBe(false);
 });
 
 test('after --write, a resend window fails if the log shows a later resend, and otherwise needs a stated delay', async () => {
   const profile = 'design: stored-offsets\nresend-window: 1h\n';
-  expect((await planAfterWriting(10 * minute, profile)).problems).toEqual(['warning window.resend-delay-unknown']);
+  expect((await planAfterWriting(10 * minute, profile)).problems).toEqual([
+    'warning window.resend-not-covered',
+    'warning window.resend-delay-unknown',
+  ]);
   expect((await planAfterWriting(10 * minute, `${profile}resend-delay: 30min\n`)).summary.safe).toBe(true);
   expect((await planAfterWriting(5 * hour, profile)).problems).toContain('failure window.resend-not-covered');
 });
