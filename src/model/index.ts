@@ -232,7 +232,7 @@ export { outboxCache, outboxTable } from './tables/outbox.ts';
 export { offsetsTable, sequenceDigits } from './tables/offsets.ts';
 export { declareThroughput } from './tables/overhead.ts';
 export { uniqueColumns } from './tables/retention-limits.ts';
-export { rowSizeBasis } from './tables/row-size-basis.ts';
+export { rowSizeBasis, shapePaths } from './tables/row-size-basis.ts';
 export { declareTable, listTableFormulas, resolveName } from './tables/scope.ts';
 export { findResendWindow } from './delivery/resends.ts';
 export { assumeDelay, dedupTable } from './tables/dedup-table.ts';

@@ -28,7 +28,7 @@ import {
   readPresetChain,
 } from './layers.ts';
 import { resolveLibrary, withoutReplaced } from './library-defaults.ts';
-import { findContradictions, type Layer, merge, unifyTimeouts } from './merge.ts';
+import { findContradictions, keepPresetShape, type Layer, merge, unifyTimeouts } from './merge.ts';
 import { withoutOutdatedDelays } from './derived-delays.ts';
 import { withMeasuredWindow } from './measured-window.ts';
 import { listVariants, collectSystemDefaults } from './system-defaults.ts';
@@ -107,6 +107,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ),
   );
   unifyTimeouts(merged, statedLayers);
+  keepPresetShape(merged, statedLayers);
   const faults: Fault[] = [
     ...readFaults,
     ...findContradictions(statedLayers),

@@ -1,4 +1,5 @@
 import type { Fault } from '../errors/input-error.ts';
+import { shapePaths } from '../model/index.ts';
 import { lastSegment } from './keys.ts';
 import type { Statement } from './statement.ts';
 import { locationOf } from './provenance.ts';
@@ -97,4 +98,12 @@ const hasAnyPath = (paths: readonly string[], layer: Layer): boolean => paths.so
 
 function findStatement(layer: Layer | undefined, paths: readonly string[]): Statement | undefined {
   return paths.map((path) => layer?.get(path)).find((statement) => statement !== undefined);
+}
+
+/** A key or column that a preset has already is in the preset's row size, so stating it again must not replace that. */
+export function keepPresetShape(merged: Map<string, Statement>, layers: readonly Layer[]): void {
+  for (const path of shapePaths) {
+    const ofPreset = layers.map((layer) => layer.get(path)).find((each) => each?.origin.kind === 'preset');
+    if (ofPreset !== undefined && ofPreset.value === merged.get(path)?.value) merged.set(path, ofPreset);
+  }
 }

@@ -50,6 +50,8 @@ const listPaths = (section: TableSection): { readonly rowSize: string; readonly 
 /** Built once, because every evaluation reads these paths for each table. */
 const paths = { inbox: listPaths('inbox'), outbox: listPaths('outbox') };
 
+export const shapePaths: readonly string[] = [...paths.inbox.shape, ...paths.outbox.shape];
+
 /** Whether key, columns or indexes come from a more specific source than the row size, such as a file over a preset. */
 export function shapeOverridesRowSize(profile: Profile, table: TableSection = 'inbox'): boolean {
   const weight = precedenceOf(profile, paths[table].rowSize);
