@@ -148,7 +148,7 @@ it.each(['profile', 'form'])(
 
 it.each([
   ['--throughput=2000/s --partitions=24 --row-size=120B --window=7d', 'service.yaml --for postgres', 'CREATE TABLE'],
-  ['--preset=kafka-to-kafka', 'kafka-to-kafka.yaml --for steps', 'transaction'],
+  ['--preset=kafka-to-kafka', 'kafka-to-kafka.yaml', 'transaction'],
   ['--preset=sqs-to-postgres', 'sqs-to-postgres.yaml', 'CREATE TABLE'],
   ['--source=sqs --database=dynamodb --throughput=50/s', 'service.yaml', 'export '],
   ['--source=sqs --database=stripe --throughput=50/s', 'service.yaml --for postgres', 'CREATE TABLE'],

@@ -2,6 +2,7 @@
 // rest on a condition. The summary names each with its flags.
 import { SECONDS } from '../../units/index.ts';
 import { addListPrices } from '../cost/services.ts';
+import { hasStableEventTime } from '../delivery/resends.ts';
 import { nameChoice } from '../designs/choices.ts';
 import { type Design, dropsKeyPartitions, hasPartitionedInbox, hasTable, haveSameTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
@@ -11,7 +12,7 @@ import { configureFor, reconfigure } from '../recommend/decision.ts';
 import { estimateBill } from '../recommend/price.ts';
 import { restate } from '../recommend/restate.ts';
 import { batchInput, findLargerBatch, shardInput } from '../recommend/scale.ts';
-import { digestBytes, shardFactors } from '../recommend/thresholds.ts';
+import { digestBytes, negligibleSaving, shardFactors } from '../recommend/thresholds.ts';
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
@@ -57,14 +58,13 @@ function listAdjustments({ plan: { profile }, design, interval = 0 }: ComparedDe
 
 /** The other designs that are as safe, and stored offsets with a partitioned dedup table. */
 function listDesigns({ plan: { profile, provisioning }, design: own }: ComparedDesign): readonly Candidate[] {
-  const isStable = flag(profile, 'producer.stableEventTime');
-  const mayPartition = isStable !== false && storeOf(profile).timePartitions;
+  const mayPartition = flag(profile, 'producer.stableEventTime') !== false && storeOf(profile).timePartitions;
   return provisioning.designs
     .filter(({ weaker }) => !weaker)
     .map(designOf)
     .flatMap((design) => {
       const values = { design: nameChoice(design) };
-      const isOther = !haveSameTables(design, own) && (isStable === true || !dropsKeyPartitions(profile, design));
+      const isOther = !haveSameTables(design, own) && (mayPartition || !dropsKeyPartitions(profile, design));
       const candidates: readonly (Candidate | false)[] = [
         isOther && { kind: 'design', design, values },
         isOther && hasPartitionedInbox(design) && { kind: 'design', design, values: { ...values, ...hourly } },
@@ -83,10 +83,38 @@ function listDesigns({ plan: { profile, provisioning }, design: own }: ComparedD
 const estimateRow = ({ plan, design }: ComparedDesign): number =>
   estimateBill(configureFor(plan.profile, design).context, design) ?? Number.NaN;
 
-function estimateCandidate(profile: Profile, { values, design }: Candidate): number {
-  const { context, choice } = design ? configureFor(restate(profile, values), design) : reconfigure(profile, values);
-  return estimateBill(context, choice.selected) ?? Number.NaN;
+interface PricedCandidate extends Candidate {
+  readonly bill: number;
+  /** It drops time partitions, and the profile does not say that a resend keeps its event time. */
+  readonly restsOnTime: boolean;
 }
+
+function priceCandidate(stated: Profile, candidate: Candidate): PricedCandidate {
+  const { values, design } = candidate;
+  const { context, choice } = design ? configureFor(restate(stated, values), design) : reconfigure(stated, values);
+  const restsOnTime =
+    design !== undefined && dropsKeyPartitions(context.profile, design) && !hasStableEventTime(stated);
+  return { ...candidate, restsOnTime, bill: estimateBill(context, choice.selected) ?? Number.NaN };
+}
+
+/**
+ * Whether the summary already has something as cheap: the same design in its question or, for a candidate that rests on
+ * event times, a row that rests on them too.
+ */
+function isNamed(
+  { kind, design, bill, restsOnTime }: PricedCandidate,
+  rows: readonly ComparedDesign[],
+  asked: ComparedDesign | undefined,
+): boolean {
+  const named = [
+    ...(restsOnTime ? rows.filter(needsEventTime) : []),
+    ...(kind === 'design' && asked && asked.design === design ? [asked] : []),
+  ];
+  return named.some((row) => estimateRow(row) <= bill * (1 + negligibleSaving));
+}
+
+/** A condition on event times is not worth a negligible saving. */
+const rank = ({ bill, restsOnTime }: PricedCandidate): number => bill * (restsOnTime ? 1 + negligibleSaving : 1);
 
 /**
  * The best offer of each kind for the design to build, the cheapest first.
@@ -99,22 +127,17 @@ export function listOffers({ toBuild, rows }: DesignComparison, asked: ComparedD
   const now = estimateRow(toBuild);
   if (!matters(now, 'bill') || now === Infinity) return [];
   const isClear = (bill: number): boolean => bill <= clearlyBelow(now, 'bill');
-  const tried = [...listAdjustments(toBuild), ...(findOwningLibrary(plan.profile) ? [] : listDesigns(toBuild))]
-    .filter(({ kind, design }) => kind !== 'design' || design !== asked?.design)
-    .map((candidate) => ({ ...candidate, bill: estimateCandidate(plan.profile, candidate) }))
-    .filter(({ bill }) => isClear(bill))
-    .toSorted((one, other) => one.bill - other.bill);
-  const offers = new Map<OfferKind, Offer>();
-  for (const { kind, values } of tried) {
-    const trial = offers.has(kind) ? undefined : suggestValues(plan, values);
-    if (trial === undefined) continue;
-    const then = estimateRow(trial.outcome);
-    // One that rests on unconfirmed event times must also beat the other offers, and the rows that rest on them too.
-    const isBeaten =
-      needsEventTime(trial.outcome) &&
-      !needsEventTime(toBuild) &&
-      (offers.size > 0 || rows.some((row) => needsEventTime(row) && estimateRow(row) <= then));
-    if (isClear(then) && !isBeaten) offers.set(kind, { ...trial, kind, bills: [now, then] });
+  const candidates = [...listAdjustments(toBuild), ...(findOwningLibrary(plan.profile) ? [] : listDesigns(toBuild))]
+    .map((candidate) => priceCandidate(plan.profile, candidate))
+    .filter((candidate) => isClear(candidate.bill) && !isNamed(candidate, rows, asked))
+    .toSorted((one, other) => rank(one) - rank(other));
+  const offers: (Offer & Pick<PricedCandidate, 'restsOnTime'>)[] = [];
+  for (const { kind, values, restsOnTime } of candidates) {
+    // One that rests on event times has to be the cheapest of all, and does not displace one that needs none.
+    const isBeaten = offers.some((offer) => restsOnTime || (offer.kind === kind && !offer.restsOnTime));
+    const trial = isBeaten ? undefined : suggestValues(plan, values);
+    const then = trial === undefined ? Number.NaN : estimateRow(trial.outcome);
+    if (trial !== undefined && isClear(then)) offers.push({ ...trial, kind, restsOnTime, bills: [now, then] });
   }
-  return [...offers.values()];
+  return offers;
 }

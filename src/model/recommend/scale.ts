@@ -7,6 +7,7 @@ import { canRaise, countDelivered, findLargestBatch, findUsualBatch } from '../c
 import { isCall } from '../delivery/effects.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { type Design, type DesignContext, hasTable } from '../designs/design.ts';
+import { findKeyPlace } from '../designs/key-place.ts';
 import { contextOf } from '../evaluation/evaluation.ts';
 import { flag, isOpen, type Profile, quantity, type Values, withValues } from '../inputs/profile.ts';
 import { storeOf } from '../stores/index.ts';
@@ -97,7 +98,7 @@ export function listUnitScale(profile: Profile, design: Design): readonly string
     (raised.has(batchInput) || design.tables.length > 0) &&
     canBatch({ profile }, design) &&
     listBatches({ profile }).length > 0;
-  const mayShard = raised.has(shardInput) && canShard(profile);
+  const mayShard = raised.has(shardInput) && canShard(profile) && findKeyPlace(profile, design) !== 'state-store';
   return [
     ...(mayBatch && quantity(profile, batchInput) === 1 ? [batchInput] : []),
     ...(mayShard && countShards(profile) === 1 ? [shardInput] : []),

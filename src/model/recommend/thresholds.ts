@@ -43,3 +43,6 @@ export const shardFactors = [2, 4] as const;
 
 /** The bytes of a SHA-256 digest, which is offered in place of a long key. */
 export const digestBytes = 32;
+
+/** An offer is left out if the summary already names a design whose bill is at most this fraction higher. */
+export const negligibleSaving = 0.05;

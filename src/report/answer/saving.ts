@@ -66,7 +66,7 @@ function describeConditions({ kind, values, outcome }: Offer, toBuild: ComparedD
 
 function nameOffer({ kind, values, outcome }: Offer, toBuild: ComparedDesign): string {
   if (kind === 'partitions') return 'offsets + partitioned dedup table';
-  if (kind === 'design') return nameAsAdvice(outcome.design);
+  if (kind === 'design') return intervalInput in values ? 'an hourly partitioned inbox' : nameAsAdvice(outcome.design);
   const change = {
     batch: `${Number(values['inbox.messagesPerTransaction'])} messages per transaction`,
     shards: `${Number(values['provision.shards'])} shards`,

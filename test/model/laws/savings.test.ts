@@ -1,7 +1,8 @@
-// No other flag gives a safe plan with a clearly lower bill, unless the summary names it or something as cheap.
-import { expect, test } from 'vitest';
+// No other flag gives a safe plan with a clearly lower bill, unless the summary names it or something as cheap,
+// to within 5%.
+import { assert, expect, test } from 'vitest';
 import { loadProfile, plan, type Plan, renderText } from '../../../src/index.ts';
-import { compareDesigns, countShards, listOffers, unprinted } from '../../../src/model/index.ts';
+import { compareDesigns, countShards, listOffers, planCorrected, unprinted } from '../../../src/model/index.ts';
 import { printArgument } from '../../../src/profile/input-names.ts';
 import { readSummary } from '../../report/plan/summary-parts.ts';
 import { byEffort } from '../../effort.ts';
@@ -24,8 +25,8 @@ const facts: readonly Given[] = [
   { 'resend-delay': 'none' },
   { 'key-order': 'time-ordered' },
   { peak: '3x' },
-  { window: '30d' },
-  { 'key-size': '500B' },
+  { 'inbox.window': '30d' },
+  { 'inbox.key.length': '500B' },
 ];
 
 function drawService(seed: number, route: Given): Given {
@@ -51,7 +52,8 @@ const listOtherFlags = ({ profile }: Plan): readonly Given[] => [
   })),
   { design: 'time-partitioned-inbox', 'partition-interval': '1h' },
   { design: 'stored-offsets', 'inbox.shortWindow.retention': 'drop-partitions' },
-  { 'inbox.messagesPerTransaction': '50' },
+  // A sender that pushes waits for the response to each message, so nobody can build that batch.
+  ...(profile.inputs.get('source.pushes')?.value === true ? [] : [{ 'inbox.messagesPerTransaction': '50' }]),
   ...[2, 4].map((factor) => ({ 'provision.shards': String(factor * countShards(profile)) })),
 ];
 
@@ -73,21 +75,25 @@ test.each(services)('no clear saving is hidden for %j', (values) => {
     .map((flags) => ({ flags, other: planPriced({ ...values, ...flags }) }))
     .filter(({ other }) => planned.corrected === undefined && other.verdict.safe)
     .map(({ flags, other }) => ({ flags, bill: Math.ceil(readBill(other)) }))
-    .filter((other) => other.bill <= Math.min(0.75 * bill, bill - 100) && other.bill < named);
+    .filter((other) => other.bill <= Math.min(0.75 * bill, bill - 100) && 1.05 * other.bill < named);
   expect({ bill, named, hidden }).toEqual({ bill, named, hidden: [] });
 });
 
 test.each(services)('an offer has the bill of its own plan, with or without --cost, for %j', (values) => {
   const [priced, unpriced] = [{ ...values, cost: 'aws' }, values].map((each) =>
-    listOffers(compareDesigns(plan(loadProfile({ values: each }))), undefined),
+    compareDesigns(plan(loadProfile({ values: each }))),
   );
-  const planned = planPriced(values);
-  const replanned = priced?.map((offer) => {
-    const flags = Object.entries(offer.values).map(([path, value]) => [path, printArgument(path, value)] as const);
-    const { 'key-size': key, ...others } = values;
-    const kept = offer.kind === 'digest' || key === undefined ? others : values;
-    return [readBill(planned), readBill(planPriced({ ...kept, ...Object.fromEntries(flags) }))];
+  assert(priced && unpriced);
+  const offers = listOffers(priced, undefined);
+  const planFixed = (each: Given) => planCorrected(planPriced(each)) ?? planPriced(each);
+  const fixes = planPriced(values).corrected?.changes.map(({ input, value }) => [input, value] as const) ?? [];
+  const replanned = offers.map((offer) => {
+    const changes = [...fixes, ...Object.entries(offer.values)];
+    const flags = Object.fromEntries(changes.map(([path, value]) => [path, printArgument(path, value)]));
+    return [readBill(planFixed(values)), readBill(planPriced({ ...values, ...flags }))];
   });
-  expect(priced?.map(({ bills }) => bills)).toEqual(replanned);
-  expect(unpriced?.map(({ kind }) => kind)).toEqual(priced?.map(({ kind }) => kind));
+  expect(offers.map(({ bills }) => bills)).toEqual(replanned);
+  // The largest size of a priced service can call for more shards, and that is another plan.
+  const [kinds, unpricedKinds] = [offers, listOffers(unpriced, undefined)].map((each) => each.map(({ kind }) => kind));
+  expect(priced.toBuild?.shards === unpriced.toBuild?.shards ? unpricedKinds : kinds).toEqual(kinds);
 });
