@@ -24,6 +24,7 @@ import type { FlipPoint } from '../results/plan.ts';
 import { judgeLevel } from '../rules/assumptions.ts';
 import { rules } from '../rules/index.ts';
 import { createRuleContext } from '../rules/rule.ts';
+import { findBillBoundary, recommendAt } from './bill-boundary.ts';
 
 /** Scan steps per factor of 10. Each pair of metrics crosses only once, so a coarse scan finds the crossing. */
 const stepsPerDecade = 1;
@@ -177,13 +178,11 @@ function thresholdOf(
   const appears = !exceeds(context.profile, crossing, evaluation.read);
   const [larger, smaller] = appears ? [crossing.larger, crossing.smaller] : [crossing.smaller, crossing.larger];
   const other = beyond.choice.recommended;
-  if (other !== design)
-    return {
-      ...point,
-      text: `The recommendation changes to ${other.name}.`,
-      changes: { kind: 'design', larger, smaller },
-    };
-  if (finding === undefined) return undefined;
+  if (other !== design) return { ...point, text: describeSwitch(other), changes: { kind: 'design', larger, smaller } };
+  if (finding === undefined)
+    return input === 'producer.upstreamHorizon' && appears
+      ? findLatestResend(context.profile, design, boundary.holds)
+      : undefined;
   const { rule } = finding;
   if (Math.sign(rateFinding(beyond, rule) - rateFinding(within, rule)) === (appears ? 1 : -1))
     return { ...point, text: appears ? finding.appears : finding.clears, changes: { kind: 'finding', rule, appears } };
@@ -191,6 +190,18 @@ function thresholdOf(
   const [before, after] = [within, beyond].map((each) => quantity(each.context.profile, batchInput) ?? 1);
   const text = `The plan needs ${after} messages per transaction.`;
   return appears && before !== after ? { ...point, text, changes: { kind: 'figures', larger, smaller } } : undefined;
+}
+
+const describeSwitch = ({ name }: Design): string => `The recommendation changes to ${name}.`;
+
+/** A dedup table that is no longer small stays recommended for as long as it is a clear saving. */
+function findLatestResend(profile: Profile, design: Design, start: number): FlipPoint | undefined {
+  const search = { input: 'producer.upstreamHorizon', start, side: 'above', halvings: 10 } as const;
+  const { input, side } = search;
+  const boundary = findBillBoundary(profile, design, search);
+  if (boundary === undefined) return undefined;
+  const text = describeSwitch(recommendAt(profile, input, boundary.fails));
+  return { input, value: Number(boundary.holds.toPrecision(digits)), side, text, changes: { kind: 'design' } };
 }
 
 /** The severity of a rule's finding: 0 for none or a note, 1 for a warning and 2 for a failure. */

@@ -9,6 +9,14 @@ import { listLimits } from '../inspect.ts';
 const call: Given = { 'effect.kind': 'external-call', 'effect.transactional': 'false' };
 const topics: Given = { ...log, 'effect.kind': 'broker-write', 'effect.transactional': 'false' };
 const busy: Given = { ...log, 'workload.throughput': '5000/s', 'effect.transactionTime': '4 ms' };
+const priced: Given = {
+  ...log,
+  'source.system': 'kafka',
+  'effect.system': 'postgres',
+  'workload.throughput': '2000/s',
+  'producer.upstreamRetryRate': '0.01%',
+  'producer.upstreamHorizon': '1 h',
+};
 
 const profiles: Readonly<Record<string, Given>> = {
   'the worked example': {
@@ -26,6 +34,7 @@ const profiles: Readonly<Record<string, Given>> = {
     'producer.upstreamHorizon': '1 h',
     'horizons.producerRetry': '2 min',
   },
+  'stored offsets that the bill keeps beyond the limit on their size': priced,
   'a position too slow already': { ...busy, ...unscaled },
   'a position that keeps up with a chosen batch': busy,
   'commits by count': { ...log, 'consumer.commitEvery': '500 msg', 'producer.retryRate': '0.05%' },
@@ -159,6 +168,14 @@ test('there is no threshold for slow messages if all messages outlast the visibi
   const given = { 'source.lease': '1 s', 'consumer.workTime': '4 s', 'consumer.slowShare': '1%' };
   const inputs = plan(profileOf(given)).recommendation.flipPoints.map(({ input }) => input);
   expect(inputs).not.toContain('consumer.slowTime');
+});
+
+test('the bill sets the longest resend delay for stored offsets if it outlasts the limit on their size', () => {
+  const { flipPoints } = plan(profileOf(priced)).recommendation;
+  const resend = flipPoints.find(({ input }) => input === 'producer.upstreamHorizon');
+  // The dedup table takes a quarter of an inbox of 14 d at a delay of about 2.7 d, and as much at about 10.6 d.
+  expect(resend?.value).toBeGreaterThan(3 * 86_400);
+  expect(resend?.value).toBeLessThan(10.6 * 86_400);
 });
 
 test('the thresholds of the worked example match its formulas', () => {
