@@ -23,15 +23,17 @@ const stripTags = ({ text }: Html): string => text.replaceAll(/<[^>]*>/g, '').re
 
 const drawTimeline = (planned: Plan): string => stripTags(renderTimeline(planned, answerOf(planned)));
 
-it.each(presetNames())('the card of %s has every sentence of the answer in order, without flags', (preset) => {
+it.each(presetNames())('the card of %s has every sentence of the answer, the savings last, without flags', (preset) => {
   const planned = planPreset(preset);
   const answer = answerOf(planned);
   const { text } = renderCard(planned, answer);
   const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
+  const labels = answer.parts.flatMap((part) => (part.kind === 'line' ? part.label : []));
   expect(card).not.toContain('--');
-  expect([...text.matchAll(/<dl class="line"> <dt>(.*?)</g)].map(([, label]) => label)).toEqual(
-    answer.parts.flatMap((part) => (part.kind === 'line' ? part.label : [])),
-  );
+  expect([...text.matchAll(/<dl class="line"> <dt>(.*?)</g)].map(([, label]) => label)).toEqual([
+    ...labels.filter((label) => label !== 'Saving'),
+    ...labels.filter((label) => label === 'Saving'),
+  ]);
   for (const sentence of answer.parts.flatMap((part) => {
     if (part.kind === 'table') return [];
     return part.kind === 'line'

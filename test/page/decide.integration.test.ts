@@ -8,9 +8,10 @@ const six =
   '--throughput 2000/s --partitions 24 --commit-interval 5s --rebalance-rate 20/day --retry-rate 0.05% --row-size 120B --window 7d'.split(
     ' ',
   );
-const priced = '--source kafka --database postgres --partitions 24 --throughput 2000/s --cost aws --design inbox'.split(
-  ' ',
-);
+const priced =
+  '--source kafka --database postgres --partitions 24 --throughput 2000/s --cost aws --design inbox --window 7d'.split(
+    ' ',
+  );
 const queue = '--source sqs --database postgres --throughput 10000/s --window 7d'.split(' ');
 
 const readDesign = (page: Page): Promise<string> => page.locator('.design-name h2').innerText();

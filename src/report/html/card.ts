@@ -90,11 +90,15 @@ export function renderSkipLinks({ parts }: FullAnswer): Html {
     ${question?.kind === 'line' ? html`<a class="skip" href="#decide" data-go="decide">Skip to “${question.label}”</a>` : undefined}`;
 }
 
-/** The first card of the page: the design, its figures, and then the parts of the summary in their order. */
+/** Savings come last, so that they do not push the conditions off the first screen. */
+const orderParts = (parts: readonly Part[]): readonly Part[] =>
+  parts.toSorted((one, other) => Number(one.topic === 'saving') - Number(other.topic === 'saving'));
+
+/** The first card of the page: the design, its figures, and then the parts of the summary. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
   html`<p class="workload">
       <span>${textHtml(plan, answer.workload)}</span>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${markIfAdvised(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${answer.parts.map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
+    ${orderParts(answer.parts).map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
