@@ -148,7 +148,7 @@ it('keeps the answer in view on a narrow screen, in one line', async () => {
   expect(box?.height).toBeLessThan(50);
   for (const [text, line] of [
     ['12 h', /^!\s+Offsets \+ dedup table\s+12 h · 19\.\d GB/],
-    ['7 d', /^✓\s+Offsets \+ dedup table\s+1 d · /],
+    ['1 d', /^✓\s+Offsets \+ dedup table\s+1 d · /],
     ['soon', /^An input is invalid\.$/],
     ['1 s', /^[^✓]+With the fix/],
   ] as const) {

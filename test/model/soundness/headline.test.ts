@@ -5,6 +5,7 @@ import { printBesideLabel } from '../../../src/report/headline.ts';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { byEffort } from '../../effort.ts';
+import { countLines } from '../../report/plan/length.ts';
 import type { Given } from '../given.ts';
 import { findAbsurdValues } from './absurd-values.ts';
 import { nest } from './outputs.ts';
@@ -13,7 +14,6 @@ import { Dice, drawService, listServices } from './services.ts';
 import { firstSeed, printFlags } from './suite.ts';
 
 const write = (given: Given): string => JSON.stringify(nest(Object.entries(given)));
-const countLines = (text: string): number => text.trimEnd().split('\n').length;
 
 /** The cells below a head in the first Markdown table that has it, or beside a label in the first row that has it. */
 function readCells(markdown: string, label: string): readonly string[] {
