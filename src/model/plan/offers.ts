@@ -16,7 +16,7 @@ import { digestBytes, negligibleSaving, shardFactors } from '../recommend/thresh
 import { storeOf } from '../stores/index.ts';
 import { countShards } from '../tables/load-settings.ts';
 import { intervalInput } from '../tables/time-partitions.ts';
-import { type ComparedDesign, needsEventTime } from './compared-design.ts';
+import type { ComparedDesign } from './compared-design.ts';
 import type { DesignComparison } from './comparison.ts';
 import { type Suggestion, suggestValues } from './suggestion.ts';
 
@@ -98,19 +98,14 @@ function priceCandidate(stated: Profile, candidate: Candidate): PricedCandidate 
 }
 
 /**
- * Whether the summary already has something as cheap: the same design in its question or, for a candidate that rests on
- * event times, a row that rests on them too.
+ * Whether the summary's question offers something as cheap: the same design or, for a candidate that rests on event
+ * times, a design that rests on them too. A row of the comparison does not count, because it shows no bill by default.
  */
-function isNamed(
-  { kind, design, bill, restsOnTime }: PricedCandidate,
-  rows: readonly ComparedDesign[],
-  asked: ComparedDesign | undefined,
-): boolean {
-  const named = [
-    ...(restsOnTime ? rows.filter(needsEventTime) : []),
-    ...(kind === 'design' && asked && asked.design === design ? [asked] : []),
-  ];
-  return named.some((row) => estimateRow(row) <= bill * (1 + negligibleSaving));
+function isAsked({ kind, design, bill, restsOnTime }: PricedCandidate, asked: ComparedDesign): boolean {
+  const isAlike =
+    (kind === 'design' && asked.design === design) ||
+    (restsOnTime && dropsKeyPartitions(asked.plan.profile, asked.design));
+  return isAlike && estimateRow(asked) <= bill * (1 + negligibleSaving);
 }
 
 /** A condition on event times is not worth a negligible saving. */
@@ -120,7 +115,7 @@ const rank = ({ bill, restsOnTime }: PricedCandidate): number => bill * (restsOn
  * The best offer of each kind for the design to build, the cheapest first.
  * @param asked the design that the summary's question offers
  */
-export function listOffers({ toBuild, rows }: DesignComparison, asked: ComparedDesign | undefined): readonly Offer[] {
+export function listOffers({ toBuild }: DesignComparison, asked: ComparedDesign | undefined): readonly Offer[] {
   if (toBuild === undefined || toBuild.design.key !== toBuild.plan.selected.key) return [];
   const { plan } = toBuild;
   if (!plan.figures.has('traffic.perSecond') || addListPrices(plan.profile) === undefined) return [];
@@ -129,7 +124,7 @@ export function listOffers({ toBuild, rows }: DesignComparison, asked: ComparedD
   const isClear = (bill: number): boolean => bill <= clearlyBelow(now, 'bill');
   const candidates = [...listAdjustments(toBuild), ...(findOwningLibrary(plan.profile) ? [] : listDesigns(toBuild))]
     .map((candidate) => priceCandidate(plan.profile, candidate))
-    .filter((candidate) => isClear(candidate.bill) && !isNamed(candidate, rows, asked))
+    .filter((candidate) => isClear(candidate.bill) && !(asked && isAsked(candidate, asked)))
     .toSorted((one, other) => rank(one) - rank(other));
   const offers: (Offer & Pick<PricedCandidate, 'restsOnTime'>)[] = [];
   for (const { kind, values, restsOnTime } of candidates) {

@@ -160,7 +160,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const reasons = isKnown ? listReasons(stated, fixed, design, comparison, rival) : [];
   const why = selectFacts(reasons, depth, form.why.lines);
   const offers = listOffers(comparison, question?.outcome);
-  const offered = toBuild ? offers.map((offer) => describeOffer(offer, toBuild)) : [];
+  const offered = toBuild ? offers.map((offer, at) => describeOffer(offer, toBuild, at === 0)) : [];
   const offeredInputs = offers.flatMap(({ values }) => Object.keys(values));
   const savings = listLargeSavings(comparison, [
     ...offeredInputs,

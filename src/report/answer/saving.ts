@@ -76,13 +76,14 @@ function nameOffer({ kind, values, outcome }: Offer, toBuild: ComparedDesign): s
   return outcome.design === toBuild.design ? change : `${change} and ${nameAsAdvice(outcome.design)}`;
 }
 
-/** A clear saving with its condition and its flags. */
-export function describeOffer(offer: Offer, toBuild: ComparedDesign): Text {
+/** A clear saving with its condition and its flags. The first of several also gives the present bill. */
+export function describeOffer(offer: Offer, toBuild: ComparedDesign, isFirst: boolean): Text {
   const [now, then] = offer.bills.map((bill) => printMoney(bill));
   const { profile, cost, figures } = toBuild.plan;
   const period = figures.get('provision.dataBytes')?.grows ? ' after a year' : '';
   // The summary gives the present bill only with prices, and then only for a design with tables.
-  const basis = toBuild.figures.bill && !period ? '' : ` instead of ${now}${cost === undefined ? ' on AWS' : ''}`;
+  const isKnown = !isFirst || (toBuild.figures.bill && !period);
+  const basis = isKnown ? '' : ` instead of ${now}${cost === undefined ? ' on AWS' : ''}`;
   const flags = Object.entries(offer.values).map(([input, value]) => ({ code: writeFlag(input, value, profile) }));
   return [
     `With ${nameOffer(offer, toBuild)} (`,

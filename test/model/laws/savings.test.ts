@@ -97,3 +97,23 @@ test.each(services)('an offer has the bill of its own plan, with or without --co
   const [kinds, unpricedKinds] = [offers, listOffers(unpriced, undefined)].map((each) => each.map(({ kind }) => kind));
   expect(priced.toBuild?.shards === unpriced.toBuild?.shards ? unpricedKinds : kinds).toEqual(kinds);
 });
+
+// A row of the comparison has no bill without --cost, and a long summary has no rows.
+test.each<readonly [Given, Given]>([
+  [
+    { source: 'kinesis', database: 'postgres', throughput: '20000/s' },
+    { design: 'stored-offsets', 'inbox.shortWindow.retention': 'drop-partitions' },
+  ],
+  [
+    { source: 'kafka', database: 'mysql', throughput: '2000/s' },
+    { design: 'time-partitioned-inbox', 'partition-interval': '1h' },
+  ],
+])('a design that rests on event times is offered with its bill without --cost, for %j', (values, flags) => {
+  const { lines } = readSummary(renderText(plan(loadProfile({ values }))));
+  const [now, then] = [values, { ...values, ...flags }].map((each) =>
+    Math.round(readBill(planPriced(each))).toLocaleString('en-US'),
+  );
+  expect(lines.get('Saving')?.join(' ')).toContain(
+    `the bill is $${then} instead of $${now} on AWS, if a resend keeps the event's time`,
+  );
+});
