@@ -1,7 +1,7 @@
 // The section of a design note (a Markdown document about a plan) that lists the plan's inputs.
 import { type Document, isMap, isSeq, visit } from 'yaml';
 import type { Plan } from '../../model/index.ts';
-import { joinWords } from '../../model/inputs.ts';
+import { inputAt, joinWords } from '../../model/inputs.ts';
 import { findExtendedPreset } from '../../profile/embedded-presets.ts';
 import { codeBlock, markdownText } from '../markdown/blocks.ts';
 import { printCopy } from '../plan/profile-files.ts';
@@ -25,7 +25,10 @@ export function renderInputs(plan: Plan): readonly string[] {
   const { name: _name, description: _description, ...unnamed } = plan.profile;
   const { profile, differences, text: yaml } = printCopy(unnamed, pricesName, printProfile);
   const preset = findExtendedPreset(profile);
-  const inherited = listApplicableInputs(profile).filter(({ origin }) => origin.kind === 'preset');
+  // The note names the preset's systems and choices in words, so only its amounts remain to be listed.
+  const inherited = listApplicableInputs(profile).filter(
+    ({ origin, path }) => origin.kind === 'preset' && inputAt(path)?.kind === 'quantity',
+  );
   const sampling = plan.uncertainty ? ` --samples ${plan.uncertainty.samples} --seed ${plan.uncertainty.seed}` : '';
   return omitUndefined([
     markdownText([
@@ -36,7 +39,7 @@ export function renderInputs(plan: Plan): readonly string[] {
       priceFile ? ". You also need the author's price file." : '.',
     ]),
     codeBlock('yaml', yaml),
-    preset && markdownText(describeGroup(plan, 'From the preset', inherited)),
+    preset && inherited.length > 0 ? markdownText(describeGroup(plan, 'From the preset', inherited)) : undefined,
     differences.length === 0
       ? undefined
       : markdownText(

@@ -12,10 +12,11 @@ import {
   publishesOnly,
   readHeadline,
 } from '../../model/index.ts';
-import { inputAt, lowerFirst, quantity, sentenceCase } from '../../model/inputs.ts';
+import { lowerFirst, quantity, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
+import { labelInput } from '../html/input-words.ts';
 import { inputText, omitUndefined, templateText } from '../template.ts';
 
 /**
@@ -80,7 +81,7 @@ function describeTenfold(today: Plan, rate: number): Text {
 function describeFlip({ input, value, side, text }: FlipPoint, plan: Plan): Text {
   const limit = `${side} ${inputText({ path: input, value }, printEstimate)}`;
   const condition =
-    input === 'workload.throughput' ? sentenceCase(limit) : `If the ${inputAt(input)?.label} is ${limit}`;
+    input === 'workload.throughput' ? sentenceCase(limit) : `If the ${lowerFirst(labelInput(input))} is ${limit}`;
   return templateText(`${condition}, ${lowerFirst(text)}`, plan);
 }
 
