@@ -8,7 +8,7 @@ import {
   type TableSpec,
   type Term,
 } from '../../model/index.ts';
-import { inputAt, isExplicit } from '../../model/inputs.ts';
+import { inputAt, isStated } from '../../model/inputs.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { isNegligible, printEstimate } from '../../units/index.ts';
 import { type Inline, plainText, type Text } from '../content.ts';
@@ -73,9 +73,8 @@ const listExpired = ({ findTerm }: Trace, tables: readonly TableSpec[]): readonl
 function identify(plan: Plan, trace: Trace, operand: Operand): Text | undefined {
   const { unit } = operand;
   const name = operand.name === 'usualWindow' ? 'inbox.window' : (operand.name ?? '');
-  if (isPlain(operand) || isExplicit(plan.profile, name) || findDecision(plan, name)?.kind === 'chosen')
-    return undefined;
-  if (plan.profile.inputs.get(name)?.isMeasured === true) return 'measured';
+  if (isPlain(operand) || findDecision(plan, name)?.kind === 'chosen') return undefined;
+  if (isStated(plan.profile, name)) return plan.profile.inputs.get(name)?.isMeasured === true ? 'measured' : undefined;
   if (inputAt(name) !== undefined) return ['default ', { code: nameKey(name, plan.profile) }];
   const term = trace.findTerm(name);
   if (unit === 'B/row') return rowSizeBasis(plan.profile) === 'measured' ? 'from the measurement' : 'estimated';
