@@ -236,5 +236,9 @@ test.each(
 )('%j with a window of %s is no less safe with a limit of %s deliveries', (values, window, limit) => {
   const list = (more: Given) =>
     listProblems(planQuickly({ ...values, 'inbox.window': window, ...more })).map(({ rule }) => rule);
-  expect(list({})).toEqual(expect.arrayContaining(list({ 'source.deliveries': limit })));
+  // The finding on a known delay also stands for the assumed resend, because its fix covers both.
+  const withoutLimit = list({}).flatMap((rule) =>
+    rule === 'window.not-covered' ? [rule, 'window.resend-not-covered'] : rule,
+  );
+  expect(withoutLimit).toEqual(expect.arrayContaining(list({ 'source.deliveries': limit })));
 });

@@ -20,7 +20,8 @@ const quiet = (base: Harm): Harm => ({ ...base, isQuiet: true });
 
 /** No window, so that a larger value adds no late duplicate. */
 const stateless = 'effect=versioned';
-const inbox = (window: string) => `design=inbox window=${window}`;
+/** Without resends, because the warning about the assumed one would hide the verdict on a short window. */
+const inbox = (window: string) => `design=inbox window=${window} resend-delay=none`;
 const busy = 'consumer.workTime=20ms consumer.instances=1';
 
 const replayDepths = [7 * day, 30 * day, 365 * day];
