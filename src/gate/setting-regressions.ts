@@ -62,8 +62,15 @@ export function compareDeadLetters(base: Profile, head: Profile): readonly strin
  * Reports the first rule that would warn or fail with the values in the configuration files, had the profile not
  * overridden them. The deployed service still has that problem. Rules that the baseline also broke are ignored.
  */
-export const compareHidden = (base: Protection, { hiddenRules }: Protection): readonly string[] =>
-  hiddenRules
-    .filter((rule) => !base.rules.includes(rule) && !base.hiddenRules.includes(rule))
+export function compareHidden(base: Protection, { hiddenRules }: Protection): readonly string[] {
+  // A window that misses a known delay has no second finding on the assumed resend, which appears once that is fixed.
+  const known = new Set(
+    [...base.rules, ...base.hiddenRules].flatMap((rule) =>
+      rule === 'window.not-covered' ? [rule, 'window.resend-not-covered'] : rule,
+    ),
+  );
+  return hiddenRules
+    .filter((rule) => !known.has(rule))
     .slice(0, 1)
     .map((rule) => `with the configured values, which the profile overrides, ${summarizeRule(rule)}`);
+}
