@@ -71,9 +71,9 @@ function limitNode(context: DesignContext, design: Design): SizeLimit | undefine
     return undefined;
   const isState = findKeyPlace(profile, design) === 'state-store';
   const bytes = isState
-    ? (value('narrowCheck.peakBytes') ?? 0) * read('provision.rehashFactor')
-    : read('provision.dataBytes');
-  return limitBytes(bytes / countShards(profile), largestVolume, 'disk', 'the largest volume');
+    ? ((value('narrowCheck.peakBytes') ?? 0) * read('provision.rehashFactor')) / countShards(profile)
+    : read('provision.diskBytes');
+  return limitBytes(bytes, largestVolume, 'disk', 'the largest volume');
 }
 
 function listLimits(context: DesignContext, design: Design): readonly (SizeLimit | undefined)[] {

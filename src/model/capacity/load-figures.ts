@@ -198,8 +198,8 @@ const databaseFigures: Declarations = {
   ),
   'provision.diskUtilization': declareUse(
     'disk',
-    'provision.dataBytes / either(inbox.availableDisk, load.shards * provision.nodeDiskBytes)',
-    'The peak size relative to inbox.freeDisk, or else to the largest volume.',
+    'either(provision.dataBytes / inbox.availableDisk, provision.diskBytes / provision.nodeDiskBytes)',
+    'The peak size relative to inbox.freeDisk, or else the disk per node relative to the largest volume.',
   ),
 };
 

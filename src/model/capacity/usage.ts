@@ -64,7 +64,7 @@ const resources: readonly Resource[] = [
     utilization: 'provision.diskUtilization',
     range: (_read, { inputs }) => (inputs.has('inbox.freeDisk') ? undefined : [1, 1]),
     describe: ({ read, machine }) =>
-      `${printEstimate(read('provision.dataBytes') / read('load.shards'), 'B')} of disk, and the largest volume has ${printEstimate(machine.disk, 'B')}`,
+      `${printEstimate(read('provision.diskBytes'), 'B')} of disk, and the largest volume has ${printEstimate(machine.disk, 'B')}`,
   },
   {
     name: 'commands',

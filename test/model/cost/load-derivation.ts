@@ -102,7 +102,7 @@ function deriveUtilization({ of }: Shard, needs: Readonly<Record<'vcpus' | 'iops
     bandwidthUtilization: needs.bandwidth / of('provision.nodeBandwidth'),
     memoryUtilization: of('provision.memoryBytes') / of('provision.cacheBytes'),
     diskUtilization: Number.isNaN(of('inbox.availableDisk'))
-      ? data / of('load.shards') / of('provision.nodeDiskBytes')
+      ? of('provision.diskBytes') / of('provision.nodeDiskBytes')
       : data / of('inbox.availableDisk'),
   };
 }
