@@ -101,9 +101,10 @@ function deriveUtilization({ of }: Shard, needs: Readonly<Record<'vcpus' | 'iops
     iopsUtilization: needs.iops / of('provision.nodeIops') + otherIops / of('provision.nodeIops'),
     bandwidthUtilization: needs.bandwidth / of('provision.nodeBandwidth'),
     memoryUtilization: of('provision.memoryBytes') / of('provision.cacheBytes'),
-    diskUtilization: Number.isNaN(of('inbox.availableDisk'))
-      ? of('provision.diskBytes') / of('provision.nodeDiskBytes')
-      : data / of('inbox.availableDisk'),
+    diskUtilization: firstGiven(
+      data / of('inbox.availableDisk'),
+      of('provision.diskBytes') / of('provision.nodeDiskBytes'),
+    ),
   };
 }
 
