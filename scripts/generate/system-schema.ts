@@ -4,6 +4,7 @@ import { inputAt, type InputPath } from '../../src/model/inputs/index.ts';
 import {
   type DefaultValue,
   guessedInputs,
+  owners,
   roles,
   type SystemRequirement,
   systemTraits,
@@ -177,6 +178,7 @@ const defineRequirementFields = (
     id,
     replaces: v.exactOptional(v.array(id)),
     role: v.exactOptional(v.picklist(roles)),
+    owner: v.exactOptional(v.picklist(owners)),
     designs: v.exactOptional(v.array(model === undefined ? text : v.picklist(model.designs))),
     fact: citeFact(factIds),
     text: sentence,

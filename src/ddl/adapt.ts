@@ -21,6 +21,8 @@ import { chooseTarget, type DdlTarget } from './targets.ts';
 export interface AdaptedPlan {
   readonly printed: Plan;
   readonly judged: Plan;
+  /** For a script for another store than the profile's: the same design in that store, whose steps it prints. */
+  readonly instructed?: Plan;
 }
 
 function planAgain({ profile: { pricing: _pricing, ...profile } }: Plan, values: Record<string, string>): Plan {
@@ -33,8 +35,8 @@ function adaptKeyInRow(plan: Plan, requested: DdlTarget | undefined, options: Dd
     designOf(plan.selected).hasUniqueRow === true && readOptionalChoice(plan.profile, 'design') === undefined;
   if (!isChosenUniqueKey || requested !== 'redis' || hasSecondEffect(plan.profile))
     return { printed: plan, judged: plan };
-  const { printed, judged } = adaptPlan(planAgain(plan, { 'effect.kind': 'relative' }), requested, options);
-  return { printed: { ...printed, recommendation: plan.recommendation }, judged };
+  const adapted = adaptPlan(planAgain(plan, { 'effect.kind': 'relative' }), requested, options);
+  return { ...adapted, printed: { ...adapted.printed, recommendation: plan.recommendation } };
 }
 
 /** A note for `--upgrade` if the key is in the row that the handler inserts, because the user may run a table too. */
@@ -62,10 +64,10 @@ function addCleanup(plan: Plan): Plan {
 
 /** Plans again if the script will retain keys differently from the plan, as when it is for another dedup store. */
 export function adaptPlan(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
-  const { printed, judged } = adaptRetention(plan, requested, options);
+  const adapted = adaptRetention(plan, requested, options);
   // Planning again can set a design, which is then still the planner's choice.
-  const { review: _review, ...chosen } = printed;
-  return { printed: { ...chosen, ...(plan.review && { review: plan.review }) }, judged };
+  const { review: _review, ...chosen } = adapted.printed;
+  return { ...adapted, printed: { ...chosen, ...(plan.review && { review: plan.review }) } };
 }
 
 function adaptRetention(plan: Plan, requested: DdlTarget | undefined, options: DdlOptions): AdaptedPlan {
@@ -85,20 +87,25 @@ function adaptRetention(plan: Plan, requested: DdlTarget | undefined, options: D
   }
   const store = findStore(chooseTarget(plan, requested, 'consumer'));
   if (store === undefined || store === storeOf(profile)) return { printed: plan, judged: plan };
-  if (store.ttl === undefined) {
-    const conditions = selected.conditions.filter((condition) => condition.id !== 'keys-are-not-evicted');
-    return { printed: { ...plan, selected: { ...selected, conditions } }, judged: plan };
-  }
+  const move = (values: Record<string, string>): Plan =>
+    planAgain(plan, {
+      'inbox.store': store.id,
+      ...(specs.some((spec) => commitsWithEffect(plan.profile, spec)) && { 'effect.system': store.id }),
+      design: stated ?? choices[0] ?? id,
+      ...values,
+    });
+  if (store.ttl === undefined)
+    return {
+      printed: plan,
+      judged: plan,
+      ...(storeOf(profile).id !== '' && { instructed: { ...move({}), figures: plan.figures } }),
+    };
   // A TTL does not wait for consumers, so it needs a longer window than a cleanup that does.
-  const moved = planAgain(plan, {
-    'inbox.store': store.id,
-    ...(specs.some((spec) => commitsWithEffect(plan.profile, spec)) && { 'effect.system': store.id }),
-    design: hasTable(design, 'keys') ? 'inbox-table' : (stated ?? choices[0] ?? id),
-  });
+  const moved = move(hasTable(design, 'keys') ? { design: 'inbox-table' } : {});
   const { figures, dedupTableWindow } = moved;
-  const required = { ...selected, conditions: moved.selected.conditions };
   return {
-    printed: { ...plan, figures, ...(dedupTableWindow && { dedupTableWindow }), selected: required },
+    printed: { ...plan, figures, ...(dedupTableWindow && { dedupTableWindow }) },
     judged: moved,
+    instructed: moved,
   };
 }

@@ -3,7 +3,7 @@ import { cleanupOf, designOf, hasDedupTable, type Plan, publishesOnly } from '..
 import { describeAdoption } from './adoption.ts';
 import { builders, checkSteps, type ScriptContext } from './builders.ts';
 import { describeChoice } from './choice.ts';
-import { describeDesign, describeSetup, keysOwnRow, listRequirements, listSpecs, printTitle } from './design.ts';
+import { describeDeployment, describeDesign, keysOwnRow, listSpecs, printTitle } from './design.ts';
 import { type Dialect, lockTimeoutSeconds } from './dialect.ts';
 import { describeDefaultInterval } from './interval.ts';
 import { describeLog } from './log.ts';
@@ -29,18 +29,23 @@ const describeUpgrade = ({ encloseUpgrade }: Dialect): readonly string[] => [
 ];
 
 /** The design that the profile names, or else the recommended one, in the SQL of one database. */
-export function buildScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlScript {
+export function buildScript(
+  plan: Plan,
+  sql: Dialect,
+  options: ScriptOptions,
+  steps: readonly string[] = [],
+): DdlScript {
   const { selected } = plan;
   if (plan.review?.verdict === 'impossible') {
     throw new InputError([{ place: 'design', message: `${selected.name} is not possible with this profile` }]);
   }
   const isShort = options.short === true && options.side !== 'producer';
-  const script = isShort ? buildShortScript(plan, sql) : buildFullScript(plan, sql, options);
+  const script = isShort ? buildShortScript(plan, sql, steps) : buildFullScript(plan, sql, options, steps);
   checkSteps(sql, script);
   return script;
 }
 
-function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlScript {
+function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions, steps: readonly string[]): DdlScript {
   const { upgrade = false, side, handlerSeconds } = options;
   const { selected, profile } = plan;
   const hasConsumer = side !== 'producer' && !publishesOnly(profile);
@@ -61,7 +66,7 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
     ...describeDesign(plan),
     ...describeChoice(plan, options),
     ...(hasConsumer ? describeDefaultInterval(plan) : []),
-    ...describeSetup(plan, side && [side]),
+    ...steps,
   ];
   if (consumerTables.some(({ spec }) => cleanupOf(profile, spec) === 'ttl'))
     notes.push('This database has no TTL, so keys are deleted in batches.');
@@ -74,7 +79,7 @@ function buildFullScript(plan: Plan, sql: Dialect, options: ScriptOptions): DdlS
   }
   if (parts.length > 0) {
     notes.push(
-      ...(hasConsumer ? [...listRequirements(plan), ...describeAcknowledgement(plan)] : []),
+      ...(hasConsumer ? [...describeDeployment(plan), ...describeAcknowledgement(plan)] : []),
       ...(hasConsumer && !upgrade ? describeAdoption(plan) : []),
       ...describeUse(sql, parts, options),
       ...(upgrade && consumer.length > 0 && outboxes.length > 0

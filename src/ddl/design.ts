@@ -3,7 +3,6 @@ import {
   countShards,
   designOf,
   keysInsertedRow,
-  listSetup,
   listTables,
   type Plan,
   publishesOnly,
@@ -41,41 +40,18 @@ export const describeDesign = ({ selected, recommendation }: Plan): readonly str
   ...(selected.key === recommendation.key ? [] : [`The plan recommends another design: ${recommendation.name}.`]),
 ];
 
-/** A note that duplicates must be routed to the same shard as the original, because shards share no keys or offsets. */
-export function describeShards(plan: Plan): readonly string[] {
-  const shards = countShards(plan.profile);
-  const tables = listSpecs(plan, 'consumer');
-  if (shards === 1 || (tables.length === 0 && !keysOwnRow(plan))) return [];
-  const routed = tables.some(({ role }) => role === 'offsets')
-    ? 'All records of a partition, and every duplicate of them,'
-    : 'A message and every duplicate of it';
-  return [
-    `Required: The plan has ${shards} shards (provision.shards), each with its own ${tables.length === 0 ? 'unique index' : 'tables and cleanup'}. ${routed} must go to the same shard.`,
-  ];
-}
-
-/**
- * Notes on what the profile's broker, database and library require of the consumer's or the producer's code.
- * @param isShort omits the requirements that have a `brief` wording, which a short script prints instead
- */
-export function describeSetup(
-  plan: Plan,
-  sides: readonly Side[] = ['consumer', 'producer'],
-  isShort = false,
-): readonly string[] {
-  // Without an outbox, the producer has no script, so its requirements go into the consumer's script.
-  const producerScriptSide = listSides(plan).at(-1) ?? 'consumer';
-  return listSetup(plan.profile, designOf(plan.selected))
-    .filter(({ role }) => role === undefined || sides.includes(role === 'producer' ? producerScriptSide : 'consumer'))
-    .filter(({ brief, isBuiltIn }) => !isBuiltIn && (!isShort || brief === undefined))
-    .map(({ text }) => `Required: ${text}.`);
-}
+const describeShards = ({ profile }: Plan): readonly string[] =>
+  countShards(profile) === 1
+    ? []
+    : [
+        `Each of the ${countShards(profile)} shards needs its own copy. Rates and row counts here are totals over all shards.`,
+      ];
 
 /**
  * A note to commit initial offsets for a new consumer group if the design disables the automatic offset reset. The
  * client then has no offset to start from, and Spring stops even before its listener can seek.
  */
-export const describeNewGroup = ({ selected }: Plan): readonly string[] =>
+const describeNewGroup = ({ selected }: Plan): readonly string[] =>
   selected.conditions.some(
     ({ id, setting = '' }) => id === 'no-silent-offset-reset' && /=(?:none|error)\b/.test(setting),
   )
@@ -84,10 +60,9 @@ export const describeNewGroup = ({ selected }: Plan): readonly string[] =>
       ]
     : [];
 
-export const listRequirements = (plan: Plan): readonly string[] => [
-  ...plan.selected.conditions.flatMap(({ brief, text }) => (brief === undefined ? [] : `Required: ${text}`)),
+export const describeDeployment = (plan: Plan): readonly string[] => [
   ...describeNewGroup(plan),
-  ...describeShards(plan).map((note) => `${note} Rates and row counts here are totals over all shards.`),
+  ...describeShards(plan),
 ];
 
 export const readClaimSeconds = ({ figures }: Plan): number =>

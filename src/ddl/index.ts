@@ -11,7 +11,7 @@ import { buildLibraryScript } from './library.ts';
 import { createDialect as createMysql } from './mysql.ts';
 import { createDialect as createPostgres } from './postgres.ts';
 import { printQueries } from './queries.ts';
-import { type DdlOptions, quoteSchema, type ScriptOptions, type Side } from './schema.ts';
+import { type DdlOptions, type Preface, quoteSchema, type ScriptOptions, type Side } from './schema.ts';
 import { type DdlScript, printScript } from './script.ts';
 import { printShortScript } from './short.ts';
 import { printSteps } from './steps.ts';
@@ -49,9 +49,10 @@ function createSql(dialect: DdlDialect, options: DdlOptions): Dialect {
 const chooseSeparator = (dialect: DdlDialect, { delimiter }: DdlOptions): string | undefined =>
   delimiter === false ? undefined : dialects[dialect].separator;
 
-function buildSql(plan: Plan, dialect: DdlDialect, options: ScriptOptions, problems: readonly string[]): DdlScript {
-  const script = buildScript(plan, createSql(dialect, options), options);
-  return { ...script, notes: [...problems, ...script.notes] };
+function buildSql(plan: Plan, dialect: DdlDialect, options: ScriptOptions, preface: Preface): DdlScript {
+  const steps = preface.describeSteps(listSides(plan).length > 1 ? options.side : undefined);
+  const script = buildScript(plan, createSql(dialect, options), options, steps);
+  return { ...script, notes: [...preface.problems, ...script.notes] };
 }
 
 function checkOptions(targets: readonly DdlTarget[], { schema, upgrade, short }: DdlOptions): void {
@@ -71,24 +72,18 @@ function checkOptions(targets: readonly DdlTarget[], { schema, upgrade, short }:
     );
 }
 
-/**
- * Renders the selected design of a plan as one script: SQL, code for a store such as Redis, or steps in prose.
- * @param problems the plan's findings, which are printed first
- */
-export function renderDdl(
-  plan: Plan,
-  requested?: DdlTarget,
-  options: DdlOptions = {},
-  problems: readonly string[] = [],
-): string {
+const noPreface: Preface = { problems: [], describeSteps: () => [] };
+
+/** Renders the selected design of a plan as one script: SQL, code for a store such as Redis, or steps in prose. */
+export function renderDdl(plan: Plan, requested?: DdlTarget, options: DdlOptions = {}, preface = noPreface): string {
   const target = chooseTarget(plan, requested, 'consumer');
   checkOptions([target], options);
   if (isDialect(target)) {
-    const script = buildSql(plan, target, options, problems);
+    const script = buildSql(plan, target, options, preface);
     return options.short === true ? printShortScript(script) : printScript(script, chooseSeparator(target, options));
   }
-  if (target === 'steps') return printSteps(plan, listSides(plan), problems);
-  return printStoreScript(plan, stores[target], options, problems);
+  if (target === 'steps') return printSteps(plan, listSides(plan), preface);
+  return printStoreScript(plan, stores[target], options, preface);
 }
 
 /**
@@ -99,14 +94,14 @@ export function renderLibraryFiles(
   plan: Plan,
   requested: DdlTarget | undefined,
   options: DdlOptions,
-  problems: readonly string[],
+  { problems, describeSteps }: Preface = noPreface,
 ): readonly DdlFile[] {
   const { library } = plan.profile;
   if (library === undefined) return [];
   const target = chooseTarget(plan, requested, 'consumer');
   const sql = isDialect(target) ? createSql(target, options) : undefined;
   const script = buildLibraryScript(plan, library, sql);
-  const text = printScript({ ...script, notes: [...problems, ...script.notes] });
+  const text = printScript({ ...script, notes: [...problems, ...script.notes, ...describeSteps()] });
   return [sql ? { name: 'library.sql', text } : { name: 'library.txt', text: text.replaceAll(/^-- (?:-+\n)?/gm, '') }];
 }
 
@@ -137,7 +132,7 @@ export function renderDdlFiles(
   plan: Plan,
   requested?: DdlTarget,
   options: DdlOptions = {},
-  problems: readonly string[] = [],
+  preface = noPreface,
 ): readonly DdlFile[] {
   const sides = listSides(plan);
   if (sides.length === 0) return [];
@@ -148,10 +143,10 @@ export function renderDdlFiles(
   const sideFiles = sides.map((side): SideFiles => {
     const target = chooseTarget(plan, requested, side);
     if (isDialect(target)) {
-      const script = buildSql(plan, target, { ...options, side }, problems);
+      const script = buildSql(plan, target, { ...options, side }, preface);
       if (script.parts.length > 0) return printSqlFiles(plan, script, target, side, options);
-    } else if (target !== 'steps') return { files: printStoreFiles(plan, stores[target], options, problems) };
-    return { files: [{ name: `${side}.steps.txt`, text: printSteps(plan, [side], problems) }] };
+    } else if (target !== 'steps') return { files: printStoreFiles(plan, stores[target], options, preface) };
+    return { files: [{ name: `${side}.steps.txt`, text: printSteps(plan, [side], preface) }] };
   });
   const alerts = sideFiles.flatMap((side) => side.alerts ?? []);
   const rules = alerts.length === 0 ? [] : [{ name: 'alerts.yaml', text: printAlertRules(plan, alerts) }];

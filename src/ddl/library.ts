@@ -11,8 +11,6 @@ import {
   type Plan,
   statedInbox,
   consumerOutboxTable,
-  describeSecondEffect,
-  designOf,
   hasSecondEffect,
 } from '../model/index.ts';
 import {
@@ -25,7 +23,7 @@ import {
 } from '../model/inputs.ts';
 import { printEstimate, printQuantity } from '../units/index.ts';
 import { buildConsumerOutbox } from './consumer-outbox.ts';
-import { describeSetup, printTitle } from './design.ts';
+import { printTitle } from './design.ts';
 import type { Dialect } from './dialect.ts';
 import { recordLaterCall } from './effects.ts';
 import { describeProgress, hidesBacklog } from './progress.ts';
@@ -52,10 +50,9 @@ function buildSettings(plan: Plan, { settings = {} }: Library): DdlPart {
     const isSet = typeof value === 'number' || typeof value === 'string';
     return isSet ? `Set ${describeSetting(profile, path, value) ?? name}.` : [];
   });
-  const notes = [...changes, ...describeSetup(plan)];
   return {
     title: 'Settings',
-    notes: notes.length > 0 ? notes : ['No setting needs to change.'],
+    notes: changes.length > 0 ? changes : ['No setting needs to change.'],
     setup: [],
     application: [],
   };
@@ -165,15 +162,14 @@ function buildCleanup(subject: Subject): DdlPart {
   return { title: 'Cleanup job', notes, setup: [], application };
 }
 
-/** What the handler must do for its second effect, which the library's inbox does not know about. */
+/** The outbox for the handler's second effect, which the library's inbox does not know about. */
 function buildSecondEffect(plan: Plan, sql: Dialect | undefined): readonly DdlPart[] {
-  if (!hasSecondEffect(plan.profile)) return [];
-  const notes = describeSecondEffect(plan.profile, designOf(plan.selected));
-  const record = sql ? recordLaterCall(sql, plan) : [];
-  const handler = { title: 'Second effect', notes, setup: [], application: sql?.bind(record) ?? [] };
-  return sql && record.length > 0
-    ? [handler, ...buildConsumerOutbox(sql, plan, layOutTable(plan.profile, consumerOutboxTable, sql.store))]
-    : [handler];
+  const record = sql && hasSecondEffect(plan.profile) ? recordLaterCall(sql, plan) : [];
+  if (sql === undefined || record.length === 0) return [];
+  return [
+    { title: 'Second effect', notes: [], setup: [], application: sql.bind(record) },
+    ...buildConsumerOutbox(sql, plan, layOutTable(plan.profile, consumerOutboxTable, sql.store)),
+  ];
 }
 
 /** What to change around the table of a library, which creates that table itself. */

@@ -97,7 +97,7 @@ export const describeKeyForms = (sql: Dialect, keys: KeyTable): readonly string[
   keys.layout.primaryKey.flatMap((column) => sql.describeKeyForm(column, keys) ?? []);
 
 /** How the unique columns that the profile states become the printed key. */
-function describeUniqueColumns(table: SqlTable): readonly string[] {
+export function describeUniqueColumns(table: SqlTable): readonly string[] {
   const [stated, key] = [listRenamedColumns(table).join(', '), listKeyParts(table.layout).join(', ')];
   if (stated === '') return [];
   return isJsonArray(table)

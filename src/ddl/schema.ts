@@ -37,3 +37,11 @@ export function quoteSchema({ schema }: DdlOptions, quote: string): string | und
     },
   ]);
 }
+
+/** What the plan says at the top of a script. */
+export interface Preface {
+  /** The plan's findings. */
+  readonly problems: readonly string[];
+  /** The steps that build the design, for the script of one side or of both. */
+  readonly describeSteps: (side?: Side) => readonly string[];
+}

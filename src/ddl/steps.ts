@@ -1,8 +1,6 @@
 import {
   commitsWithEffect,
-  describeUpsert,
   designOf,
-  hasDedupTable,
   type Plan,
   type Step,
   storeOf,
@@ -24,34 +22,24 @@ import { describeChoice } from './choice.ts';
 import { joinBlocks, commentWidth, wrap } from './comments.ts';
 import {
   describeDesign,
-  describeSetup,
+  describeDeployment,
   keysOwnRow,
-  listRequirements,
+  listSides,
   listSpecs,
   printTitle,
   readClaimSeconds,
 } from './design.ts';
 import { describeRetention, readKeys } from './keys.ts';
 import { describeLog } from './log.ts';
-import { describeDedupKey, describeKeyChoice, holdsMessageKeys, unsetPhrase } from './message-key.ts';
+import { describeDedupKey, holdsMessageKeys, unsetPhrase } from './message-key.ts';
 import { describeProgressSource, hidesBacklog } from './progress.ts';
 import { describeAcknowledgement } from './replies.ts';
 import { describeRowBatch, layOutRow, listRowConditions } from './row.ts';
 import { readMetric, type SqlTable } from './schedule.ts';
-import type { Side } from './schema.ts';
+import type { Preface, Side } from './schema.ts';
 import { layOutTable, listNames } from './table.ts';
 
 const acknowledge = 'Acknowledge the message.';
-
-function listStatelessSteps({ selected, figures, profile }: Plan): readonly string[] {
-  const design = designOf(selected);
-  const steps = design.handlerSteps ?? ['Apply the effect.', acknowledge];
-  if (!hasDedupTable(design)) return steps;
-  const window = figures.get('narrowCheck.window')?.value;
-  const retention = window === undefined ? 'as long as upstream can resend' : printQuantity(window, 's');
-  const check = `Skip the record if its dedup key is in a state store that commits with the transaction. Otherwise add the key, and retain it for ${retention}. ${describeKeyChoice(profile)}`;
-  return steps.toSpliced(1, 0, check);
-}
 
 /** The steps that end a call which a write follows, if both can commit together. */
 function describeLaterWrite({ profile }: Plan, step: Step): readonly string[] | undefined {
@@ -154,7 +142,6 @@ function listSteps(plan: Plan, tables: readonly SqlTable[], side: Side): readonl
     const mark = steps.includes('mark-event') ? 'marks it as published' : 'removes it or moves past it';
     return [...words, `The relay publishes each event, and ${mark} only after the broker has acknowledged it.`];
   }
-  if (steps.length === 0) return listStatelessSteps(plan);
   if (steps.includes('complete-claim') || steps.includes('store-result'))
     return [...words.slice(0, -1), ...describeRecord(plan), ...words.slice(-1), acknowledge];
   const [log] = tables.filter(({ spec }) => spec.role === 'offsets').map(describeLog);
@@ -254,7 +241,7 @@ function describeTable(plan: Plan, table: SqlTable): readonly string[] {
 const layOutInOwnStore = ({ profile }: Plan, spec: TableSpec): SqlTable =>
   layOutTable(profile, spec, storeOf(profile, spec.role === 'outbox' ? 'outbox' : 'inbox'));
 
-function describeRow(plan: Plan): readonly (readonly string[])[] {
+function describeRow(plan: Plan): readonly string[] {
   const row = layOutRow(plan, storeOf(plan.profile));
   const items = [
     `Key fields: ${listNames(row.keyColumns).join(', ')}.`,
@@ -263,18 +250,7 @@ function describeRow(plan: Plan): readonly (readonly string[])[] {
     ...listRowConditions(plan, row),
     ...describeRowBatch(plan, 'write the rows together. After any error, retry one message at a time.'),
   ];
-  const window = printQuantity(plan.figures.get('window.configured')?.value ?? 0, 's');
-  const method =
-    describeUpsert(plan.profile, window) ??
-    plan.profile.systems?.effect?.rowId ??
-    'Use an upsert, so that a duplicate adds no second row.';
-  const steps = designOf(plan.selected).hasUniqueRow
-    ? listStatelessSteps(plan).toSpliced(-1, 0, ...describeRecord(plan))
-    : [`Write one row per dedup key. ${method}`, 'Acknowledge the message once that write is durable.'];
-  return [
-    ['Your table', ...items.flatMap((item) => printItem('-', item))],
-    ['Steps of the consumer', ...numberSteps(steps)],
-  ];
+  return ['Your table', ...items.flatMap((item) => printItem('-', item))];
 }
 
 /** The tables and steps of one side in words, as blocks of lines. */
@@ -283,8 +259,9 @@ export function describeSide(plan: Plan, side: Side): readonly (readonly string[
   const outbox = tables.find(({ spec }) => spec === consumerOutboxTable);
   const workers = outbox ? [['Steps for the consumer outbox', ...numberSteps(listWorkerSteps(plan))]] : [];
   if (side === 'consumer' && keysOwnRow(plan))
-    return [...describeRow(plan), ...(outbox ? [describeTable(plan, outbox)] : []), ...workers];
-  if (side === 'producer' && tables.length === 0) return [];
+    return [describeRow(plan), ...(outbox ? [describeTable(plan, outbox)] : []), ...workers];
+  // The header has all that a design without tables needs.
+  if (tables.length === 0) return [];
   const batch = side === 'consumer' && !isScripted(plan) ? describeBatch(plan, listBatchSteps) : [];
   return [
     ...tables.map((table) => describeTable(plan, table)),
@@ -299,22 +276,15 @@ export function describeSide(plan: Plan, side: Side): readonly (readonly string[
 }
 
 /** A design in words, for any store. */
-export function printSteps(plan: Plan, sides: readonly Side[], problems: readonly string[]): string {
-  const design = designOf(plan.selected);
+export function printSteps(plan: Plan, sides: readonly Side[], { problems, describeSteps }: Preface): string {
   const head = [
     printTitle(plan, 'Handler steps'),
     ...problems,
     ...describeDesign(plan),
     ...describeChoice(plan, {}),
-    ...describeSetup(plan, sides),
+    ...describeSteps(sides.length < listSides(plan).length ? sides[0] : undefined),
     ...(sides.includes('consumer')
-      ? [
-          // The summary of stored offsets speaks of a transaction.
-          ...(isScripted(plan) ? [] : (design.components ?? [design]).map(({ summary }) => summary)),
-          ...describeAcknowledgement(plan),
-          ...listRequirements(plan),
-          ...describeAdoption(plan),
-        ]
+      ? [...describeAcknowledgement(plan), ...describeDeployment(plan), ...describeAdoption(plan)]
       : []),
   ];
   return joinBlocks([

@@ -1,33 +1,14 @@
-import { adaptPlan, explainUpgrade } from '../ddl/adapt.ts';
 import { listSides } from '../ddl/design.ts';
 import * as ddl from '../ddl/index.ts';
 import type { DdlOptions } from '../ddl/schema.ts';
 import { chooseTarget, type DdlTarget, ddlTargets } from '../ddl/targets.ts';
 import { type Plan, planToBuild } from '../model/index.ts';
 import { findOwningLibrary } from '../model/inputs.ts';
-import { listDesignProblems, requirePossible } from '../report/plan/design-problems.ts';
+import { prepareScript } from '../report/steps/script-header.ts';
 import { requireOneOf } from './arguments.ts';
 
 const readTarget = (target: DdlTarget | undefined): DdlTarget | undefined =>
   target === undefined ? undefined : requireOneOf('target', target, ddlTargets);
-
-/**
- * Returns the plan adapted to the target store, and the problems to list at the top of the script. For a short script
- * (`options.short`), the problems are reduced to the first rule id and a count of the rest.
- */
-function prepare(
-  plan: Plan,
-  target: DdlTarget | undefined,
-  options: DdlOptions,
-): { printed: Plan; problems: readonly string[] } {
-  requirePossible(plan, 'design');
-  const { printed, judged } = adaptPlan(plan, target, options);
-  const problems = [...listDesignProblems(judged), ...explainUpgrade(printed, options)];
-  const [first] = problems;
-  if (options.short !== true || first === undefined) return { printed, problems };
-  const others = problems.length > 1 ? ` and ${problems.length - 1} more` : '';
-  return { printed, problems: [`${first.slice(0, first.indexOf(':'))}${others}: see dedup-planner plan.`] };
-}
 
 /**
  * Returns the plan's design as one script for a store, by default the one in the profile.
@@ -36,20 +17,20 @@ function prepare(
 export function renderDdl(stated: Plan, store?: DdlTarget, options: DdlOptions = {}): string {
   const target = readTarget(store);
   const plan = planToBuild(stated);
-  const { printed, problems } = prepare(plan, target, options);
+  const { printed, preface } = prepareScript(plan, target, options);
   const sides = listSides(printed);
   if (findOwningLibrary(plan.profile) !== undefined || sides.length === 0) {
     const rest = sides.length > 0 ? ['For the SQL of your own outbox, use --directory.'] : [];
     return ddl
-      .renderLibraryFiles(plan, target, options, [...problems, ...rest])
+      .renderLibraryFiles(plan, target, options, { ...preface, problems: [...preface.problems, ...rest] })
       .map(({ text }) => text)
       .join('');
   }
   // The instructions for the profile's library are prose, which cannot be appended to a JavaScript module or Lua
   // script.
   const isCode = !['postgres', 'mysql', 'steps'].includes(chooseTarget(printed, target, 'consumer'));
-  const changes = isCode || options.short === true ? [] : ddl.renderLibraryFiles(plan, target, options, []);
-  return [ddl.renderDdl(printed, target, options, problems), ...changes.map(({ text }) => text)].join('\n');
+  const changes = isCode || options.short === true ? [] : ddl.renderLibraryFiles(plan, target, options);
+  return [ddl.renderDdl(printed, target, options, preface), ...changes.map(({ text }) => text)].join('\n');
 }
 
 /**
@@ -59,9 +40,9 @@ export function renderDdl(stated: Plan, store?: DdlTarget, options: DdlOptions =
 export function renderDdlFiles(stated: Plan, store?: DdlTarget, options: DdlOptions = {}): readonly ddl.DdlFile[] {
   const target = readTarget(store);
   const plan = planToBuild(stated);
-  const { printed, problems } = prepare(plan, target, options);
+  const { printed, preface } = prepareScript(plan, target, options);
   return [
-    ...ddl.renderDdlFiles(printed, target, options, problems),
-    ...ddl.renderLibraryFiles(plan, target, options, problems),
+    ...ddl.renderDdlFiles(printed, target, options, preface),
+    ...ddl.renderLibraryFiles(plan, target, options, preface),
   ];
 }

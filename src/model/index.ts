@@ -63,6 +63,7 @@ export {
   haveSameTables,
   ignoresDuplicates,
   listConsumerOutbox,
+  recognizesNewEvents,
   listConsumerTables,
   listOwnTables,
   listTables,
@@ -135,7 +136,6 @@ export {
 export { clearBillSaving, type Measure } from './recommend/clear-saving.ts';
 export { listOffers, type Offer } from './plan/offers.ts';
 export { findShorterMerge, type LargeSaving, listLargeSavings, measureOrderedIds } from './plan/large-saving.ts';
-export { describeSecondEffect } from './plan/second-step.ts';
 export { findRival, measureUsualRival, listRivals } from './plan/rival.ts';
 export { type PricedQuestion, findQuestion, hasGuessedWindow, type OpenFact, type Question } from './plan/question.ts';
 export { listInstructions } from './plan/recommendation.ts';

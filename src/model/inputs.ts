@@ -105,6 +105,8 @@ export {
   systemTraits,
   type SystemRequirement,
   type Trait,
+  type Owner,
+  owners,
 } from './inputs/system.ts';
 export { levels } from './results/finding.ts';
 export { isNamedLike, toSnakeCase } from './schema/column-names.ts';

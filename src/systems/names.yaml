@@ -86,6 +86,7 @@
           text: Use ConsumerGroup to give each partition its own Reader
           because: one with a GroupID cannot seek; the topic id comes from another client, or from your configuration
         - id: other-producer
+          owner: producer
           role: source
           designs: [idempotent-producer, broker-transactions]
           unless: [producer.idempotent]
@@ -547,12 +548,14 @@
       requires:
         - &same-partition
           id: same-partition
+          owner: table
           role: effect
           designs: [keyed-inbox, unique-key]
           fact: one-partition
           text: Store each dedup key as an item in your business container, with the partition key of its writes
           because: a transaction cannot span containers or partitions
         - id: default-ttl
+          owner: table
           role: effect
           isAboutKeys: true
           fact: ttl

@@ -8,5 +8,8 @@ export function printMoney(amount: number): string {
   return amount < 99.995 ? `$${amount.toFixed(2)}` : `$${printDecimal(toDecimal(Math.round(amount)))}`;
 }
 
+/** The amount that `printMoney` shows, so that a printed difference is that of the printed amounts. */
+export const roundMoney = (amount: number): number => Number(amount.toFixed(amount < 99.995 ? 2 : 0));
+
 /** A unit price in USD, which can be a small fraction of a cent. */
 export const printUnitPrice = (amount: number): string => `$${printDecimal(toDecimal(amount, 4))}`;

@@ -7,21 +7,13 @@ import { adoptionPage, describeAdoption } from '../adoption.ts';
 import { describeBatch } from '../batch/words.ts';
 import { describeChoice } from '../choice.ts';
 import { comment, joinBlocks } from '../comments.ts';
-import {
-  describeDesign,
-  describeSetup,
-  keysOwnRow,
-  listRequirements,
-  listSpecs,
-  printTitle,
-  readClaimSeconds,
-} from '../design.ts';
+import { describeDesign, describeDeployment, keysOwnRow, listSpecs, printTitle, readClaimSeconds } from '../design.ts';
 import { describeRetention, readKeys } from '../keys.ts';
 import { describeLog } from '../log.ts';
-import { describeDedupKey } from '../message-key.ts';
+import { describeUniqueColumns } from '../message-key.ts';
 import { describeAcknowledgement, describeWait } from '../replies.ts';
 import { describeRowBatch, layOutRow, listRowConditions } from '../row.ts';
-import type { DdlOptions } from '../schema.ts';
+import type { DdlOptions, Preface } from '../schema.ts';
 import { describeSide, separateNote } from '../steps.ts';
 import { layOutTable, listNames } from '../table.ts';
 import { requireStatedWindow } from '../upgrade-window.ts';
@@ -58,7 +50,7 @@ function describeKeys({ profile }: Plan, keys: StoreKeys): readonly string[] {
   const notes = [
     `${describeRetention(keys)} A TTL does not wait for consumers, so the window must outlast their longest outage.`,
     'The keys belong to one consumer group on one topic or queue. Another group that shared them would lose its messages.',
-    ...describeDedupKey(keys),
+    ...describeUniqueColumns(keys),
   ];
   if (keys.otherSeconds !== undefined) notes.push('Set message.resendable to false for the shorter window.');
   if (claimSeconds !== undefined) notes.push(`A claim expires after ${printQuantity(claimSeconds, 's')}.`);
@@ -99,7 +91,7 @@ function buildRowModule(plan: Plan, { id, buildRow }: StoreCode): Module | undef
   const row = layOutRow(plan, findStore(id) ?? storeOf(plan.profile));
   const built = buildRow(row);
   const notes = [
-    ...describeDedupKey(row),
+    ...describeUniqueColumns(row),
     ...listRowConditions(plan, row),
     ...built.notes,
     ...describeRowBatch(plan, 'run the inserts concurrently. They need no transaction.'),
@@ -107,18 +99,18 @@ function buildRowModule(plan: Plan, { id, buildRow }: StoreCode): Module | undef
   return { ...built, notes };
 }
 
-function buildCode(plan: Plan, store: StoreCode, options: DdlOptions, problems: readonly string[]) {
+function buildCode(plan: Plan, store: StoreCode, options: DdlOptions, preface: Preface) {
   const { notes, schema, queries } = buildRowModule(plan, store) ?? buildTableModule(plan, store, options);
   const mark = marks[store.extension];
   const head = [
     printTitle(plan, store.subject),
-    ...problems,
+    ...preface.problems,
     ...describeDesign(plan),
     ...describeChoice(plan, options),
+    ...preface.describeSteps(),
     ...notes,
     ...describeAcknowledgement(plan),
-    ...describeSetup(plan),
-    ...listRequirements(plan),
+    ...describeDeployment(plan),
     ...describeAdoption(plan),
   ];
   const print = (snippets: readonly Snippet[]): string =>
@@ -134,13 +126,8 @@ function buildCode(plan: Plan, store: StoreCode, options: DdlOptions, problems: 
 }
 
 /** The consumer's code as one script. If the producer has an outbox, comments at the end describe it. */
-export function printStoreScript(
-  plan: Plan,
-  store: StoreCode,
-  options: DdlOptions,
-  problems: readonly string[],
-): string {
-  const { schema, queries, print } = buildCode(plan, store, options, problems);
+export function printStoreScript(plan: Plan, store: StoreCode, options: DdlOptions, preface: Preface): string {
+  const { schema, queries, print } = buildCode(plan, store, options, preface);
   const outbox = describeSide(plan, 'producer').map((lines) =>
     lines.map((line) => `${marks[store.extension]} ${line}`),
   );
@@ -155,9 +142,9 @@ export function printStoreFiles(
   plan: Plan,
   store: StoreCode,
   options: DdlOptions,
-  problems: readonly string[],
+  preface: Preface,
 ): readonly { readonly name: string; readonly text: string }[] {
-  const { schema, queries, print } = buildCode(plan, store, options, problems);
+  const { schema, queries, print } = buildCode(plan, store, options, preface);
   const files = new Map<string, readonly Snippet[]>(schema.length === 0 ? [] : [['schema', schema]]);
   for (const query of queries) {
     const { name = 'queries' } = query;

@@ -26,7 +26,6 @@ function readersSkipAborted(context: DesignContext): Condition {
   const condition = definePractice(context, 'practices.readers', ['read-committed'], {
     id: 'readers-read-committed',
     text: 'Every reader of the output uses read_committed.',
-    brief: 'isolation.level=read_committed on every reader',
     setting: 'isolation.level=read_committed',
   });
   // If the value is only the default of this service's client, it does not tell how other readers of the output are
@@ -43,14 +42,14 @@ function describeCommit({ profile }: DesignContext): string {
     return 'Let the sink commit its output in a broker transaction with each checkpoint, which holds the offsets. Give each job a transactional id prefix of its own';
   const ids = profile.inputs.has('practices.streamsGuarantee')
     ? 'The stream processor does that in its exactly-once mode'
-    : 'Give each producer a transactional id of its own';
+    : 'Give each producer a transactional id of its own, and seek to the committed offsets after an abort';
   return `Commit offsets and output in one broker transaction. ${ids}`;
 }
 
 function explainTransactions(context: DesignContext, { components = [] }: Design): Rationale {
   const hasKeys = components.includes(dedupTableInStateStore);
   return {
-    headline: `${describeCommit(context)}. Make readers of the output skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
+    instructions: `${describeCommit(context)}. Make readers of the output skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
     reason: `Offsets and output commit together, without a database. An inbox table could not commit with the output, and would ${describeInbox(context)}.`,
     reasons: [
       'Removes {duplicates.hop2} without a database, because offsets and output commit together.',
@@ -67,11 +66,6 @@ export const brokerTransactions: Design = {
   parts: [],
   key: 'brokerTransactions',
   tables: [],
-  handlerSteps: [
-    'Begin a broker transaction.',
-    'Send the output records, and add the consumed offsets to the transaction.',
-    'Commit. After an error, abort and resume from the committed offsets.',
-  ],
   name: 'broker transactions',
   summary: 'Output records and consumed offsets commit in one broker transaction.',
   passes: letsThrough({ producerRetry: 'none', redelivery: 'none' }),

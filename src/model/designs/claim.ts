@@ -1,6 +1,6 @@
 // The claim design, for an effect that cannot commit together with its dedup key. A worker writes the key before the
 // effect and marks it complete afterwards.
-import { nameEffect, writesAfterCall } from '../delivery/effects.ts';
+import { nameEffect } from '../delivery/effects.ts';
 import { deliversOnce } from '../delivery/loss.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
 import { hasTrait } from '../inputs/system.ts';
@@ -37,7 +37,6 @@ const isFenced: Condition = {
 const heldClaimWaits: Condition = {
   id: 'held-claim-is-retried',
   text: 'A message whose claim another worker holds is not acknowledged, and is retried after the claim expires.',
-  brief: 'no acknowledgement while a claim is held',
   holds: undefined,
 };
 
@@ -65,12 +64,6 @@ function explainClaims({ profile, value }: DesignContext): Rationale {
   const isDeliveredOnce = deliversOnce(profile);
   const isWindowTooShort = (value('window.coverage') ?? 1) < 1;
   return {
-    headline: [
-      `Before the ${kind}, claim the event's id in ${storeName(profile)} atomically, with a random token, or take over an expired claim. Finish within the claim's {claim.expiry}.${kind === 'publish' ? ' Put the id in the output, so that its consumers can deduplicate.' : ''}`,
-      'Skip a completed event. If another worker holds the claim, retry later.',
-      ...when(!writesAfterCall(profile), `After the ${kind}, complete the claim if it still has your token.`),
-      `Release the claim only if the ${kind} has certainly failed, and so not after a timeout.`,
-    ],
     reason: `The ${kind} cannot share a transaction with the id. An inbox table would lose the ${kind} in a crash if the id is written first, or let two workers make it at once if it is written last.`,
     reasons: [
       `This removes resends and the redeliveries of completed messages. ${isDeliveredOnce ? 'The sender does not retry, so' : 'It is weaker than a transaction:'} a ${kind} that a crash interrupts can be ${isDeliveredOnce ? 'lost' : 'repeated'}.`,

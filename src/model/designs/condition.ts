@@ -62,7 +62,7 @@ export function definePractice<Path extends ChoicePath>(
   { profile }: DesignContext,
   path: Path,
   safeValues: readonly ChoiceWord<Path>[],
-  words: Pick<Condition, 'id' | 'text' | 'brief' | 'setting' | 'limit' | 'risk'>,
+  words: Pick<Condition, 'id' | 'text' | 'setting' | 'limit' | 'risk'>,
 ): Condition {
   const statedValue = readOptionalChoice(profile, path);
   const holds = statedValue === undefined ? undefined : safeValues.includes(statedValue);
@@ -153,7 +153,6 @@ export const businessKey = (context: DesignContext): Condition =>
   definePractice(context, 'practices.key', [usesStableSourceId(context.profile) ? 'broker-assigned' : 'business'], {
     id: 'business-key-before-first-attempt',
     text: 'The key identifies the business operation and is created before the first attempt.',
-    brief: 'the same key in every resend',
   });
 
 export const uniqueAtCommit = (context: DesignContext): Condition =>
@@ -192,7 +191,6 @@ export const keysExpire = (context: DesignContext): Condition =>
 const cacheStaysBelowLimit: Condition = {
   id: 'keys-are-not-evicted',
   text: 'The serverless cache stays below its storage limit, at which it evicts keys that have a TTL.',
-  brief: 'a serverless cache below its storage limit',
   limit: 'Keep the serverless cache below its storage limit, at which it evicts keys, or use nodes',
   isAction: true,
   holds: undefined,
@@ -210,14 +208,12 @@ export function listEvictionConditions({ profile }: DesignContext): readonly Con
       : {
           id: 'keys-are-not-evicted',
           text: 'The server uses maxmemory-policy noeviction, so that full memory does not remove keys.',
-          brief: 'maxmemory-policy noeviction',
           setting: 'maxmemory-policy noeviction',
           holds: readOptionalChoice(profile, 'inbox.eviction') === 'noeviction' ? true : undefined,
         },
     {
       id: 'keys-are-persisted',
       text: 'The server uses appendonly yes, or a replica if it is a hosted one without that setting, so that a restart does not lose its keys.',
-      brief: 'appendonly yes or a replica',
       setting: 'appendonly yes (or a replica, if hosted)',
       input: 'inbox.appendOnly',
       holds: flag(profile, 'inbox.appendOnly') === true ? true : undefined,

@@ -104,8 +104,6 @@ export interface Design extends DesignComponent {
   readonly missedResends?: string;
   /** One sentence that is shown with the duplicate delays, if some of them need no window. */
   readonly delayNote?: string;
-  /** The steps of the handler, for a design without tables. By default, it applies the effect and then acknowledges. */
-  readonly handlerSteps?: readonly string[];
   /** The handler acknowledges before the effect, so a failure loses the message instead of causing a redelivery. */
   readonly acknowledgesFirst?: true;
   /** The effect itself absorbs duplicates, so none has to be removed. */
@@ -194,8 +192,8 @@ export const describeUncovered = ({ missedResends = 'none', uncovered }: Design)
 
 /** Why a design is recommended. The texts are templates. */
 export interface Rationale {
-  /** What to do, in one step or in several. */
-  readonly headline: string | readonly string[];
+  /** What the handler does. Absent if that follows from the design's tables. */
+  readonly instructions?: string | readonly string[];
   /** A reason for the "Why" section of the summary that its table of designs does not show. */
   readonly reason?: string | undefined;
   /** The full list of reasons. One is omitted if the plan lacks a metric that it quotes. */

@@ -54,7 +54,6 @@ export function eventTimeIsStable({ profile }: DesignContext): Condition {
   return {
     id: 'partition-time-is-stable',
     text: 'Rows are partitioned by an event time that is identical in every resend.',
-    brief: 'the same event time in every resend',
     risk: 'resends with a new event time',
     input: 'producer.stableEventTime',
     limit: 'Every resend has the same event time',

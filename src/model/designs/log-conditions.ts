@@ -52,7 +52,7 @@ function describeOffsetReset(
   storesOffsets: boolean,
   replaysSafely: boolean,
   keptFor: number,
-): Pick<Condition, 'text' | 'brief' | 'setting' | 'limit'> {
+): Pick<Condition, 'text' | 'setting' | 'limit'> {
   const [none, earliest] = ['none', 'earliest'].map((word) => spellSetting(profile, 'consumer.offsetReset', word));
   const cannotStop = none === undefined && earliest !== undefined;
   if (cannotStop && !storesOffsets && !replaysSafely) {
@@ -67,7 +67,6 @@ function describeOffsetReset(
       : ' Give a new group its first offsets with kafka-consumer-groups --reset-offsets.';
   return {
     text: `The consumer uses ${setting}, so that an offset out of range does not skip the backlog.${start}`,
-    brief: setting,
     setting,
   };
 }
@@ -115,7 +114,6 @@ export function listClientSettings(
   const isolation = definePractice(context, 'practices.readers', ['read-committed'], {
     id: 'reads-committed',
     text: `The consumer uses ${setting}, so that it skips the records of aborted transactions.`,
-    brief: setting,
     setting,
   });
   const hasTransactions = flag(profile, 'producer.transactional') === true;
@@ -124,7 +122,7 @@ export function listClientSettings(
     // The isolation level has no effect until a producer starts to use transactions. Without them, a wrong level leaves
     // the condition open instead of failing it.
     isolation.holds === false && !hasTransactions
-      ? { id: isolation.id, text: isolation.text, brief: isolation.brief, setting: isolation.setting, holds: undefined }
+      ? { id: isolation.id, text: isolation.text, setting: isolation.setting, holds: undefined }
       : isolation,
   ];
 }
@@ -153,7 +151,6 @@ export function commitsInOrder({ profile }: DesignContext): Condition {
     id: 'commits-in-order',
     step: 'correct',
     text: 'The records of a partition are committed in order.',
-    brief: 'in-order commits per partition',
     risk: 'parallel work in a partition',
     input: 'practices.handsOff',
     limit: describeOrder(profile),
@@ -168,10 +165,9 @@ export function staysOnOneLog({ profile }: DesignContext): Condition {
     id: 'stays-on-one-log',
     step: 'correct',
     text: 'Consumers do not fail over to another cluster, where offsets differ.',
-    brief: 'no cluster failover',
     risk: 'cluster failover',
     input: 'source.failover',
-    limit: `Consumers stay on one ${hasTrait(profile, 'source', 'shard-sequences') ? 'stream' : 'cluster'}`,
+    limit: `Consumers do not fail over to another ${hasTrait(profile, 'source', 'shard-sequences') ? 'stream' : 'cluster'}`,
     ...(failsOver === undefined ? { holds: undefined } : unless(failsOver ? because('source.failover') : undefined)),
   };
 }

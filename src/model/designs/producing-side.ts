@@ -245,7 +245,7 @@ export const outboxAlone: Design = {
   uncovered: 'every duplicate',
   drawback: () => 'Leaves duplicates to the consumers.',
   explain: ({ profile }) => ({
-    headline: `Write each event to an outbox in the business transaction. ${publishing[markedBy(profile) ?? 'connector']} Events can be published twice, so consumers must deduplicate by event id.`,
+    instructions: `Write each event to an outbox in the business transaction. ${publishing[markedBy(profile) ?? 'connector']} Events can be published twice, so consumers must deduplicate by event id.`,
     reason:
       'Without an outbox, a crash between the commit and the publish loses the event. Publishing first would announce a change that can roll back.',
     reasons: ['The profile has no consumer, so only the outbox is sized and checked.'],

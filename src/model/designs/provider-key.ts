@@ -121,11 +121,6 @@ export const externalIdempotencyKey: Design = {
   key: 'externalIdempotencyKey',
   choices: ['provider-key'],
   tables: [],
-  handlerSteps: [
-    'Derive the idempotency key from the business operation, so that every attempt has the same one.',
-    'Call the provider with that key.',
-    'Acknowledge the message.',
-  ],
   name: 'idempotency key at the provider',
   briefName: 'idempotency key',
   summary: 'Each call carries a stable key, and the provider executes each key once.',

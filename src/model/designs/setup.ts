@@ -19,7 +19,7 @@ import { externalIdempotencyKey } from './provider-key.ts';
 /** A requirement that a broker, client, database or library in the profile places on this service. */
 export interface Setup extends Pick<
   SystemRequirement,
-  'id' | 'role' | 'text' | 'setting' | 'metBy' | 'maxBytes' | 'isBuiltIn' | 'isAboutAcks' | 'aboveBatch'
+  'id' | 'role' | 'owner' | 'text' | 'setting' | 'metBy' | 'maxBytes' | 'isBuiltIn'
 > {
   /** The requirement is for a runtime, such as Lambda, that the profile does not name. */
   readonly isForOtherRuntime?: boolean;
@@ -29,8 +29,8 @@ export interface Setup extends Pick<
   readonly holds: boolean | undefined;
   /** How the system drops messages, if the stated error rate shows that it does. */
   readonly skipping?: string | undefined;
-  /** A short wording for `ddl --short`. Present only if the requirement applies to every database application. */
-  readonly brief?: string;
+  /** The requirement applies to every database application, and is a fact to confirm instead of a step. */
+  readonly isGeneral?: true;
 }
 
 /**
@@ -165,7 +165,7 @@ function requireDurableCommits(profile: Profile, design: Design): readonly Setup
       text,
       condition: 'Commits survive a database crash or failover',
       holds: undefined,
-      brief: 'commits that survive a failover',
+      isGeneral: true,
     },
   ];
 }
@@ -178,7 +178,7 @@ function requirePrefetch(profile: Profile, design: Design): readonly Setup[] {
   const [batch, prefetch] = [countBatch(profile, design), quantity(profile, 'consumer.prefetch') ?? 0];
   if (!isQueue(profile) || publishesOnly(profile) || prefetch === 0 || prefetch >= batch) return [];
   const text = `Raise the prefetch from ${prefetch} to at least ${batch}, so that a batch fills`;
-  return [{ id: 'prefetch-holds-a-batch', role: 'source', text, holds: undefined, aboveBatch: prefetch }];
+  return [{ id: 'prefetch-holds-a-batch', role: 'source', text, holds: undefined }];
 }
 
 /** What the provider of a call after the write requires of the workers, which send it an idempotency key. */

@@ -41,7 +41,6 @@ const weighInbox = (context: DesignContext): string =>
     : `An inbox table could not commit with this write, so a crash could lose or repeat it. It would also ${describeInbox(context)}.`;
 
 export const explainNoDedup = (context: DesignContext): Rationale => ({
-  headline: 'Keep no dedup state, because a duplicate has no impact.',
   reason: `An inbox table would ${describeInbox(context)}, to remove duplicates that do no harm.`,
   reasons: [
     'Acknowledging first would lose {loss.atMostOnce} and would not remove producer-side duplicates ({duplicates.hop1}).',
@@ -56,10 +55,10 @@ function explainIdempotence(context: DesignContext): Rationale {
   const isAbsolute = choice(profile, 'effect.kind') === 'absolute';
   const method = profile.systems?.effect?.upsert;
   const write = isAbsolute
-    ? 'Keep no dedup state, because your write is idempotent.'
-    : 'Write only if the version is newer, and keep no dedup state. Increase the version with every change, and keep it in a resend.';
+    ? 'Assign or upsert each value by its key. Never increment or append.'
+    : 'Store a version with each value, and write only if the new one is higher, in one statement. The producer must increase the version with every change, and keep it in a resend.';
   return {
-    headline: [method ?? [], write].flat(),
+    instructions: [method ?? [], write].flat(),
     reason: isAbsolute
       ? weighInbox(context)
       : `An inbox table would ${describeInbox(context)}, and would not stop an older message from overwriting a newer value.`,
@@ -86,9 +85,9 @@ function explainUpsert(context: DesignContext): Rationale {
       ? ' This assumes inserts. If messages update existing records, keep their ids and use --effect versioned.'
       : '';
   return {
-    headline:
+    instructions:
       describeUpsert(profile, '{window.configured}') ??
-      `${rowId ?? 'Write each message as an upsert on its dedup key.'} You need no dedup table.${otherwise}`,
+      `${rowId ?? 'Write each message as an upsert on its dedup key.'}${otherwise}`,
     reason: weighInbox(context),
     reasons: [
       ...when(!isInternal, 'The effect is not transactional, so no dedup key or offset can commit with it.'),
@@ -143,7 +142,6 @@ export const atMostOnce: Design = {
   name: 'at-most-once',
   summary: 'Acknowledges each message before processing it; a crash in between loses the message.',
   tables: [],
-  handlerSteps: ['Acknowledge the message.', 'Apply the effect. Do not retry it.'],
   acknowledgesFirst: true,
   figures: { ...undisturbed, hop2Left: '0', lost: 'loss.atMostOnce' },
   uncovered: 'messages acknowledged but not yet applied, and producer-side duplicates',
@@ -159,7 +157,10 @@ export const atMostOnce: Design = {
     value('loss.atMostOnce') === undefined
       ? 'Loses the messages that are acknowledged but not yet applied when a consumer stops.'
       : 'Loses {loss.atMostOnce} that would otherwise be redelivered.',
-  explain: explainNoDedup,
+  explain: (context) => ({
+    ...explainNoDedup(context),
+    instructions: 'Acknowledge the message, and then apply the effect. Do not retry it.',
+  }),
 };
 
 function orderIsKept({ profile }: DesignContext): Condition {
@@ -187,11 +188,6 @@ export const naturalIdempotence: Design = {
   summary: 'An absolute assignment, an upsert or a versioned write: applying it twice changes nothing.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none', redelivery: 'none' }),
   tables: [],
-  handlerSteps: [
-    'Write the effect as an assignment or an upsert by its business key, never as an increment or an append.',
-    'If order matters, store a version with the value, and write only if the stored version is older.',
-    'Acknowledge the message.',
-  ],
   hasIdempotentEffect: true,
   figures: undisturbed,
   uncovered: "the handler's other calls, messages and counters",

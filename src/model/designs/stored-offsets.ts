@@ -101,13 +101,11 @@ const assumesIdempotence = (profile: Profile): boolean =>
   isOpen(profile, 'producer.idempotent') && isOpen(profile, 'producer.retryRate') && !lacksIdempotentProducer(profile);
 
 const listIdempotence = (context: DesignContext): readonly Condition[] =>
-  assumesIdempotence(context.profile)
-    ? [{ ...producerIsIdempotent(context), setting: 'enable.idempotence=true on the producer' }]
-    : [];
+  assumesIdempotence(context.profile) ? [{ ...producerIsIdempotent(context), setting: 'enable.idempotence=true' }] : [];
 
 const explainSink = (): Rationale => ({
-  headline:
-    'Let the database read the log itself. It commits the offsets together with the data, and resumes from them. That removes redeliveries. Resends have new offsets, so remove them before they reach this log.',
+  instructions:
+    'Let the database read the log itself, or append each batch together with its last offset and resume after that. Resends have new offsets, so remove them before they reach this log.',
   reason:
     'This database cannot write by key or join a transaction of yours, so neither an upsert nor an inbox table can protect it.',
   reasons: [
@@ -124,10 +122,6 @@ export const sinkPosition: Design = {
   key: 'sinkPosition',
   choices: ['stored-offsets', 'stored-offsets-only'],
   tables: [],
-  handlerSteps: [
-    'On assignment, read the offset that the sink has committed, and seek to the record after it.',
-    'Append each batch together with its last offset.',
-  ],
   name: 'offsets stored by the sink',
   summary: 'The sink commits each append together with its offset, and a restarted writer resumes from that offset.',
   passes: letsThrough({ redelivery: 'none' }),

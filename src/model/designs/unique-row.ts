@@ -133,11 +133,7 @@ function insertsOneRow({ profile }: DesignContext): Condition {
 
 function explainUniqueRow(context: DesignContext): Rationale {
   const { profile } = context;
-  const instruction =
-    storeOf(profile).rowId ??
-    'Store the dedup key in the row that you insert, with a unique index, and skip the event if that index rejects it.';
   return {
-    headline: `${instruction} You need no other table${findLaterCall(profile) ? ' for ids' : ''}.`,
     reason: `An inbox table would stop growing, but would ${describeInbox(context)}, and need a cleanup job.`,
     reasons: [
       'A duplicate finds its row already written, for as long as that row exists.',
@@ -168,11 +164,6 @@ export const uniqueRow: Design = {
   summary: 'The row that the handler inserts has the dedup key under a unique constraint, which rejects a duplicate.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none', redelivery: 'none' }),
   tables: [],
-  handlerSteps: [
-    'Insert the row with its dedup key, which has a unique constraint.',
-    'If that constraint rejects the row, the message is a duplicate. Treat any other error as a failure.',
-    'Acknowledge the message, whether it is new or a duplicate.',
-  ],
   hasUniqueRow: true,
   uncovered: "the handler's other calls, messages and counters",
   conditions: memoizeContext((context) => [

@@ -131,6 +131,10 @@ export interface NativeSetting {
   readonly inFunction?: NativeSetting;
 }
 
+/** The parts of a service under which the steps of a design are listed. */
+export const owners = ['producer', 'table', 'handler', 'consumer', 'worker', 'cleanup'] as const;
+export type Owner = (typeof owners)[number];
+
 /**
  * Something that users of a system must do, because its defaults lose or repeat messages. Usually only a review of
  * their code can confirm it.
@@ -144,6 +148,8 @@ export interface SystemRequirement {
   readonly replaces?: readonly string[];
   /** The role in which the requirement applies. If absent, it applies in every role and to a separate dedup store. */
   readonly role?: Role;
+  /** Whose step it is, if the role would put it under another owner. */
+  readonly owner?: Owner;
   /** The designs to which it applies, as families, added mechanisms or values of `design`. If absent, all designs. */
   readonly designs?: readonly string[];
   /** The id of the fact that the requirement follows from. The fact names the source. */

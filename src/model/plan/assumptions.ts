@@ -165,7 +165,9 @@ const vary = (input: QuantityPath, value: number): number =>
   inputs[input].unit === 'share' && value > 0.5 ? value / 2 : 2 * value;
 
 const isDetail = ({ profile }: Plan, input: QuantityPath): boolean =>
-  input === 'inbox.key.length' || (!phrases.has(input) && !isFromSystem(profile, input));
+  input === 'inbox.key.length' ||
+  input === 'source.segmentTime' ||
+  (!phrases.has(input) && !isFromSystem(profile, input));
 
 /**
  * The assumed values that change the numbers in the most severe finding. They get the highest weight, because the

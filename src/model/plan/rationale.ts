@@ -33,7 +33,7 @@ const keyRetention =
   'The provider retains a key for {effect.idempotencyKeyWindow}, and the longest duplicate delay is {window.required}.';
 
 const sendKey = (storesResult: boolean): string =>
-  `Send the event's id as the idempotency key of each call${storesResult ? ', and store the result in a table of your own' : ''}.`;
+  `Send the event's id as the idempotency key of each call${storesResult ? ', store the result, and skip the call if a result is stored' : ''}.`;
 
 const againstClaims =
   "Claimed keys would repeat a call that a crash interrupts. Only the provider's key prevents that.";
@@ -42,7 +42,7 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
   const { value } = context;
   const rejection = compareWith(context, designs.externalKeyStoredResults, design);
   return {
-    headline: sendKey(rejection === undefined),
+    instructions: sendKey(rejection === undefined),
     reason: `${againstClaims}${rejection ? '' : ' The stored results answer a duplicate without a call.'}`,
     reasons: [
       ...(rejection ? [`Storing the results was rejected. ${rejection.reason}`] : []),
@@ -58,14 +58,14 @@ function explainProviderKey(context: DesignContext, design: Design): Rationale {
   };
 }
 
-const explainUnprotected = (profile: Profile): Pick<Rationale, 'headline' | 'reason'> =>
+const explainUnprotected = (profile: Profile): Pick<Rationale, 'instructions' | 'reason'> =>
   choice(profile, 'effect.kind') === 'broker-write'
     ? {
-        headline: "Put the event's id in the output, and deduplicate downstream, or find duplicates and undo them.",
+        instructions: "Put the event's id in the output, and deduplicate downstream, or find duplicates and undo them.",
         reason: 'The output cannot commit together with the input or with an inbox table.',
       }
     : {
-        headline: 'Find duplicates afterwards, and undo them.',
+        instructions: 'Find duplicates afterwards, and undo them.',
         reason: 'No key can protect this effect, so an inbox table would only add rows.',
       };
 
@@ -78,7 +78,7 @@ function explainReconciliation(context: DesignContext, design: Design): Rational
     choice(context.profile, 'effect.kind') === 'broker-write'
       ? explainUnprotected(context.profile)
       : {
-          headline: sendKey(hasKey),
+          instructions: sendKey(hasKey),
           reason: `${againstClaims} A duplicate can outlast that key, so an old call must be looked up first.`,
         }),
     reasons: [

@@ -4,7 +4,6 @@ import { publishesOnly } from '../delivery/relay.ts';
 import { nameDesign } from '../designs/choices.ts';
 import { type Design, type DesignContext, type Rationale, hasTable, when } from '../designs/design.ts';
 import { repeatsLaterCall } from '../designs/second-effect.ts';
-import { atLeastOnce, explainNoDedup } from '../designs/stateless.ts';
 import { applies, choice, findOwningLibrary } from '../inputs/profile.ts';
 import { listPlaceholders } from '../inputs/template.ts';
 import { suitsLibrary } from '../recommend/criteria.ts';
@@ -45,16 +44,13 @@ export function recommend(
   };
 }
 
-/** What the handler does in a design, whoever chose it. The cleanup of an inbox is left out. */
-export function listInstructions(context: DesignContext, design: Design): readonly string[] {
-  // Some designs are never recommended and reuse the explanation of "no dedup", so their summary is used instead.
-  if (design.explain === explainNoDedup && design !== atLeastOnce) return [design.summary];
-  return [explainChoice(context, design).headline].flat();
-}
+/** What the handler does in a design whose tables do not tell, whoever chose it. */
+export const listInstructions = (context: DesignContext, design: Design): readonly string[] =>
+  [explainDesign(context, design).instructions ?? []].flat();
 
 /**
- * Explains why the design is recommended. If the profile's library implements it, the library's summary replaces the
- * instructions and reasons: the design was not chosen among others, and the user does not have to build it.
+ * Explains why the design is recommended. If the profile's library implements it, that is the only reason, because
+ * the design was not chosen among others.
  */
 function explainChoice(context: DesignContext, design: Design): Rationale {
   const [rationale, library] = [
@@ -63,7 +59,7 @@ function explainChoice(context: DesignContext, design: Design): Rationale {
   ];
   if (library === undefined || !suitsLibrary(context.profile, design)) return rationale;
   const reason = `This is the design of ${library.name}. To compare it with others, plan without the library.`;
-  return { ...rationale, headline: library.summary, reason, reasons: [reason] };
+  return { ...rationale, reason, reasons: [reason] };
 }
 
 /**

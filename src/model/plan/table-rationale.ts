@@ -9,7 +9,6 @@ import { listTerms } from '../designs/design-figures.ts';
 import {
   type Design,
   type DesignContext,
-  dropsKeyPartitions,
   findKeyTable,
   hasSeparateKeys,
   hasTable,
@@ -23,14 +22,13 @@ import { designs, hasDedupTable } from '../designs/index.ts';
 import { idempotentProducer } from '../designs/producing-side.ts';
 import { exceededSmallLimit } from '../designs/crossings.ts';
 import { insertsRow } from '../designs/unique-row.ts';
-import { choice, flag, quantity } from '../inputs/profile.ts';
+import { choice, flag } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import { canRun } from '../recommend/alternative.ts';
 import { compareDeployed } from '../recommend/deployment.ts';
 import type { CleanupMethod } from '../schema/layout.ts';
 import { keysAreSeparate, storeName, storeOf } from '../stores/index.ts';
 import { plainTable } from '../tables/inbox.ts';
-import { countShards } from '../tables/load-settings.ts';
 import { dedupTable } from '../tables/dedup-table.ts';
 import { cleanupOf } from '../tables/table.ts';
 
@@ -55,19 +53,7 @@ export function explainOffsets(context: DesignContext, design: Design): Rational
   const hasKeys = hasDedupTable(design);
   const unit = scriptsOffsets(profile, design) ? 'script' : 'transaction';
   const isIdempotent = design.components?.includes(idempotentProducer) === true;
-  const retries =
-    flag(profile, 'producer.idempotent') === true
-      ? 'Keep the idempotent producer on, which removes retries.'
-      : 'Enable the idempotent producer, which removes retries.';
-  const keys = hasKeys
-    ? `To catch ${isIdempotent ? '' : 'retries and '}resends, insert each key into a dedup table${hasSeparateKeys(profile, design) ? '' : ` in that ${unit}`}, and skip the message if it exists.`
-    : 'No dedup table is needed, unless you use retry topics.';
   return {
-    headline: [
-      `Store the offset in the same ${unit} as your writes, and resume from it. That removes redeliveries and replays of any age.`,
-      ...when(isIdempotent, retries),
-      keys,
-    ],
     reason: weighUniqueKey(context, design) ?? (hasKeys ? weighDedupTable(context, design) : withoutKeys),
     reasons: [
       `Stored offsets remove every redelivery and replay with one row per partition; an inbox table would need ${describeRowsAndBytes(context, 'inbox.coveringRows', 'inbox.coveringBytes')}.`,
@@ -122,31 +108,6 @@ function explainKeyTable(context: DesignContext): readonly string[] {
   ];
 }
 
-/** What the handler of an inbox does. */
-function listInboxInstructions(context: DesignContext, design: Design): readonly string[] {
-  const { profile } = context;
-  const isSeparate = hasSeparateKeys(profile, design);
-  const isApi = hasTrait(profile, 'source', 'answers-callers');
-  const id = isApi ? "the request's idempotency key" : "the event's id";
-  const place = dropsKeyPartitions(profile, design) ? 'into' : 'as the primary key of';
-  const keys = isSeparate
-    ? `Record ${id} in ${storeName(profile)}`
-    : storeOf(profile).scripts === true
-      ? `In one ${storeName(profile)} script with your writes, set ${id} as a key`
-      : `In the same transaction as your writes, insert ${id} ${place} an inbox table`;
-  const response =
-    quantity(profile, 'inbox.responseSize') === 0
-      ? 'if it exists, rebuild the first response from your data'
-      : 'store the response with it. If it exists, return that response';
-  return [
-    `${keys}, and ${isApi ? response : 'skip the event if it exists'}.`,
-    ...when(
-      !isSeparate && storeOf(profile).scripts === true && countShards(profile) > 1,
-      'Give the key and your data the same hash tag, because a script runs on one shard.',
-    ),
-  ];
-}
-
 export function explainInbox(context: DesignContext, design: Design): Rationale {
   const { profile, value } = context;
   const table = findKeyTable(design) ?? plainTable;
@@ -156,7 +117,6 @@ export function explainInbox(context: DesignContext, design: Design): Rationale 
   const late =
     method === 'drop-partitions' ? 'they are rejected once their partition is dropped' : 'they are applied again';
   return {
-    headline: listInboxInstructions(context, design),
     reason: weighUniqueKey(context, design) ?? weighInbox(context, design, method),
     reasons: [
       ...explainInboxChoice(context, design, method),

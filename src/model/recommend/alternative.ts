@@ -11,14 +11,16 @@ export const canRun = (context: DesignContext, design: Design): boolean =>
 
 /**
  * The reference designs to compare with `own`: the plain inbox and, on a log, stored offsets alone. They are listed if
- * a design in `own` has an inbox or stored offsets, or if the user set a window or row size that would otherwise go
+ * stored offsets can run, if a design in `own` has an inbox, or if the user set a window or row size that would otherwise go
  * unused.
  */
 export function listBaselines(context: DesignContext, own: readonly Design[]): readonly Design[] {
   const { profile } = context;
   if (publishesOnly(profile) || findOwningLibrary(profile) !== undefined) return [];
   const inbox = findPlainInbox(profile);
-  const hasRival = own.some((design) => hasTable(design, 'keys') || hasTable(design, 'offsets'));
+  const hasRival =
+    own.some((design) => hasTable(design, 'keys') || hasTable(design, 'offsets')) ||
+    canRun(context, designs.storedPosition);
   const isAsked =
     !own.some((design) => usesWindow(design) || hasDedupTable(design)) &&
     (isUserEntered(profile.inputs.get('inbox.window')) || isUserEntered(profile.inputs.get('inbox.rowSize')));

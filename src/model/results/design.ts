@@ -3,8 +3,6 @@ export interface Condition {
   readonly id: string;
   /** The condition as a sentence. It is a template: `{inbox.bytes}` stands for that metric or input of the plan. */
   readonly text: string;
-  /** The condition in a few words. The code that `ddl` prints lists it unless the profile confirms the condition. */
-  readonly brief?: string | undefined;
   /** The setting that meets the condition. The summary lists it unless the profile confirms the condition. */
   readonly setting?: string | undefined;
   /** What the design fails to protect against if the condition is not met. */

@@ -136,9 +136,9 @@ function requireSettingsRead(context: DesignContext, design: Design): readonly N
   return [{ ...leaveOpen(heading, limit), doubtedBy: unreadRule.id }];
 }
 
-function requireSetup({ id, text, setting, metBy, holds, brief, isForOtherRuntime }: Setup): Need {
+function requireSetup({ id, text, setting, metBy, holds, isGeneral, isForOtherRuntime }: Setup): Need {
   const condition = { id, text: `${text}.`, holds, isPractice: true, ...(metBy && { input: metBy.path }) } as const;
-  if (brief !== undefined) return { ...requireCondition({ ...condition, limit: text }), minor: true };
+  if (isGeneral) return { ...requireCondition({ ...condition, limit: text }), minor: true };
   const need = requireCondition({ ...condition, ...(setting === undefined && { limit: text, isAction: true }) });
   if (holds !== false) return { ...need, isSetup: true, ...(isForOtherRuntime && { minor: true }) };
   const unreported = { ...need.unreported, ...(setting !== undefined && { advice: `Set ${setting}.` }) };

@@ -8,7 +8,6 @@ import {
 } from '../../model/index.ts';
 import { isFromPreset, lowerFirst } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
-import { form } from './form.ts';
 import { endSentence, withFlags, withInputs } from './input-hints.ts';
 
 /** An assumption in words, with the flag or key that states it. */
@@ -75,17 +74,6 @@ export function listAssumptions(
     .filter(({ input }) => ofProblem.every((each) => each.input !== input))
     .map((each) => addStatedValue(each, stated, fixed));
   return [...describe(stated, ofProblem), ...describe(fixed, others)];
-}
-
-/** The assumptions of a summary: the weightiest, and those of a preset that decide a figure. */
-export function selectAssumptions(ranked: readonly ListedAssumption[]): readonly ListedAssumption[] {
-  const { values } = form.assumed;
-  // An assumption without inputs says how an input was interpreted, as in "X is planned as Redis". It is always
-  // shown, and does not count towards the limit of `values` assumptions.
-  const own = ranked.filter(({ ofPreset, inputs }) => !ofPreset && inputs.length > 0).slice(0, values);
-  return ranked.filter(
-    (each, at) => own.includes(each) || each.inputs.length === 0 || (each.ofPreset && (each.isDecisive || at < values)),
-  );
 }
 
 /** One sentence for each assumption, and one for all the values of a preset. */

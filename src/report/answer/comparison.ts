@@ -9,7 +9,6 @@ import {
   type HeadlineFigure,
   isPartitioned,
   isQueue,
-  listRivals,
   metricOf,
   needsEventTime,
   type Plan,
@@ -19,20 +18,19 @@ import {
 } from '../../model/index.ts';
 import { isFromPreset, isStated, isUserEntered, joinWords, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
-import { type Cell, plainText, printTable, type Table, type TableColumn } from '../content.ts';
-import { listHeadlineColumns, printExpense, printHeadline } from '../headline.ts';
+import { type Cell, plainText, type Table, type TableColumn } from '../content.ts';
+import { listHeadlineColumns, printExpense } from '../headline.ts';
 import { listRowDetails } from '../sections/row-details.ts';
+import { boundsMerge } from '../steps/handler.ts';
 import { omitUndefined } from '../template.ts';
-import { type Depth, form, formWidth } from './form.ts';
-import { type Comparison, labelLine, type LabelledLine } from './parts.ts';
-import { boundsMerge } from './sizes.ts';
+import type { Depth } from './form.ts';
+import type { Comparison } from './parts.ts';
+import { noteExpired } from './sizes.ts';
 import { explainWriteUnits, listWriteUnits } from './write-units.ts';
 
 const arrow = '→ ';
 
-/**
- * The name of a design in the table. That of a partitioned inbox is shortened, so that the last column fits the screen.
- */
+/** The name of a design in the table. */
 export const labelRow = (row: ComparedDesign): string =>
   isPartitioned(row) && !row.isFilter ? 'partitioned inbox' : row.name;
 
@@ -51,33 +49,6 @@ export function findTypedRow(stated: Plan, { rows, toBuild }: DesignComparison):
 }
 
 /**
- * Selects up to `most` rows in this priority: the design to build, what the user has or asked for, the row that the text
- * mentions (`named`), and then the others. The result lists inboxes first.
- */
-function selectRows(
-  stated: Plan,
-  comparison: DesignComparison,
-  most: number,
-  named?: ComparedDesign,
-): readonly ComparedDesign[] {
-  const { rows, toBuild } = comparison;
-  const ranked = new Set([
-    ...omitUndefined([
-      toBuild,
-      ...rows.filter(({ isOwn, isFilter }) => isOwn || isFilter),
-      findTypedRow(stated, comparison),
-      named,
-    ]),
-    ...listRivals(comparison).slice(0, 1),
-    ...rows.filter(({ isRecommended }) => isRecommended),
-    ...rows,
-  ]);
-  const selected = [...ranked].slice(0, most);
-  const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
-  return rows.filter((row) => selected.includes(row)).toSorted((one, other) => isInbox(other) - isInbox(one));
-}
-
-/**
  * The prefix of a row's label. It marks the design to build, the user's own, and rows that differ in having the fixes.
  */
 function introduce(row: ComparedDesign, { rows, toBuild }: DesignComparison): string {
@@ -91,10 +62,9 @@ function introduce(row: ComparedDesign, { rows, toBuild }: DesignComparison): st
   return isGiven || row.isFilter ? 'as stated: ' : 'as is: ';
 }
 
-function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignComparison, isBrief: boolean): Cell {
-  const hourly = isBrief ? 'inbox, hourly' : `hourly ${labelRow(row)}`;
-  const usual = isBrief ? labelRow(row).replace('inbox table with', 'inbox with') : labelRow(row);
-  const [prefix, name] = [introduce(row, comparison), row.interval === SECONDS.hour && !row.isFilter ? hourly : usual];
+function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignComparison): Cell {
+  const prefix = introduce(row, comparison);
+  const name = `${row.interval === SECONDS.hour && !row.isFilter ? 'hourly ' : ''}${labelRow(row)}`;
   // A table that is never cleaned keeps growing, so the label says that its size is the one after a year.
   if (row.figures.size?.grows) return [prefix, `${name} in a year`];
   const window = prefix === '' && row === findTypedRow(stated, comparison) && quantity(stated.profile, 'inbox.window');
@@ -146,13 +116,7 @@ function printCatches(row: ComparedDesign, isOnQueue: boolean): readonly string[
   return [printReach(row, Math.min(replays, resends), true, 'within ')];
 }
 
-function tabulate(
-  title: string,
-  rows: readonly ComparedDesign[],
-  stated: Plan,
-  comparison: DesignComparison,
-  isBrief: boolean,
-): Table {
+function tabulate(title: string, rows: readonly ComparedDesign[], stated: Plan, comparison: DesignComparison): Table {
   const { load } = comparison;
   const units = listWriteUnits(rows);
   const ids = ['rows', 'size', ...(units && load !== 'bill' ? [] : [load])] as const;
@@ -181,43 +145,21 @@ function tabulate(
     kind: 'table',
     columns: [
       { head: title, align: 'left' },
-      ...addUnits<TableColumn>(columns, { head: 'write units/s', align: 'right' }),
+      // A terminal that has no room for every column leaves out the row count.
+      ...addUnits<TableColumn>(
+        columns.map((column, at) => (ids[at] === 'rows' ? { ...column, priority: 1 } : column)),
+        { head: 'write units/s', align: 'right' },
+      ),
       ...(isOnQueue ? ['catches duplicates'] : ['catches replays', 'catches resends']).map(
         (head) => ({ head, align: 'right' }) as const,
       ),
     ],
     rows: rows.map((row, at) => [
-      writeLabel(row, stated, comparison, isBrief),
+      writeLabel(row, stated, comparison),
       ...addUnits(printFigures(row), units?.[at] ?? ''),
       ...printCatches(row, isOnQueue),
     ]),
   };
-}
-
-/**
- * Whether the table fits the width of a summary. Headers after the first may wrap between words. The arrow is not
- * counted, because it takes the place of the gap before the first column.
- */
-function fitsWidth(table: Table): boolean {
-  const { heads, rows } = printTable(table);
-  const widths = heads.map((head, at) =>
-    Math.max(
-      ...(at === 0 ? [head] : head.split(' ')).map(({ length }) => length),
-      ...rows.map((row) => (row[at] ?? []).reduce((sum, { text }) => sum + (text === arrow ? 0 : text.length), 0)),
-    ),
-  );
-  return widths.reduce((sum, width) => sum + width + 2, 0) <= formWidth;
-}
-
-/**
- * Cells in a summary do not wrap. A table that is too wide gets shorter labels or, failing that, loses the row count.
- */
-function fitWidth(whole: Table, draw: (isBrief: boolean) => Table): Table {
-  if (fitsWidth(whole)) return whole;
-  const brief = draw(true);
-  if (fitsWidth(brief)) return brief;
-  const { columns, rows } = whole;
-  return { kind: 'table', columns: columns.toSpliced(1, 1), rows: rows.map((row) => row.toSpliced(1, 1)) };
 }
 
 /** The messages per transaction of each row that writes, because batching lowers the load. */
@@ -252,73 +194,48 @@ function describeIncludedOutbox(toBuild: ComparedDesign | undefined): string | u
   return size && `The figures include the consumer outbox, which takes ${printEstimate(size.value, 'B')}.`;
 }
 
-/**
- * The designs side by side. Undefined if there is only one size to give.
- * @param named a row that the text below refers to
- * @param most the most rows of a summary
- */
+/** The designs side by side, inboxes first. Undefined if there is only one size to give. */
 export function tabulateDesigns(
   stated: Plan,
   fixed: Plan,
   comparison: DesignComparison,
   depth: Depth,
-  named?: ComparedDesign,
-  most: number = form.size.rows,
 ): (Comparison & { readonly rows: readonly LabelledRow[] }) | undefined {
   const isGrowing = designOf(stated.selected).tables.some(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
   );
-  const isSummary = depth === 'summary';
   // If the design to build is a warehouse MERGE, its row already shows the user's window. Impossible designs, such as an
   // inbox with that window, are then left out unless they are the user's own.
   const hasMerge = comparison.toBuild !== undefined && boundsMerge(fixed, comparison.toBuild.design);
-  const rows = selectRows(stated, comparison, isSummary ? most : Infinity, named).filter(
-    (row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')),
-  );
+  const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
+  const rows = comparison.rows
+    .filter((row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')))
+    .toSorted((one, other) => isInbox(other) - isInbox(one));
   const isSized = rows.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
   if (rows.length === 0 || (!isGrowing && (rows.length < 2 || !isSized))) return undefined;
   const title = titleTable(rows, !isGrowing && rows.every(({ isFixed }) => isFixed));
-  const draw = (isBrief: boolean): Table => tabulate(title, rows, stated, comparison, isBrief);
   const sentences = provisos
     .filter(({ limits }) => rows.some((row) => limits(row) && nameFlaw(row) === undefined))
     .map(({ sentence }) => sentence);
-  const footnote = omitUndefined([
-    sentences.length === 0 ? undefined : `* ${sentences.join(' ')}`,
+  const units = explainWriteUnits(rows, comparison.toBuild);
+  const remarks = omitUndefined([
+    // The other two say how many rows have expired.
+    depth === 'summary' && units === undefined ? noteExpired(rows) : undefined,
     isGrowing ? describeToday(stated) : undefined,
     describeIncludedOutbox(comparison.toBuild),
     explainBatches(
       rows.filter(({ isFixed }) => isFixed === comparison.toBuild?.isFixed),
       title,
     ),
-    explainWriteUnits(rows, comparison.toBuild),
+    units,
     nameFormerService(fixed, rows),
   ]).join(' ');
-  const details = isSummary ? [] : listRowDetails(stated, fixed, comparison);
-  const notes = [footnote, ...details].filter((note) => note !== '');
-  const table = draw(false);
+  const footnote = sentences.length === 0 ? '' : `* ${sentences.join(' ')}`;
+  const details = depth === 'summary' ? [] : listRowDetails(stated, fixed, comparison);
+  const notes = [footnote, remarks, ...details].filter((note) => note !== '');
+  const table = tabulate(title, rows, stated, comparison);
   const labelled = rows.map((row, at) => ({ ...row, label: plainText(table.rows[at]?.[0] ?? '').replace(arrow, '') }));
-  return {
-    kind: 'table',
-    topic: 'size',
-    table,
-    notes,
-    rows: labelled,
-    ...(isSummary && { fit: () => fitWidth(table, draw) }),
-    shorten: () =>
-      rows.filter(({ isOwn }) => !isOwn).length > 2
-        ? tabulateDesigns(stated, fixed, comparison, depth, named, rows.length - 1)
-        : (describeInLine(comparison.toBuild, rows) ?? tabulateDesigns(stated, fixed, comparison, depth, named, most)),
-  };
-}
-
-/** The size of the design to build alone, which can replace a table that has no other design of the user's. */
-function describeInLine(
-  toBuild: ComparedDesign | undefined,
-  rows: readonly ComparedDesign[],
-): LabelledLine | undefined {
-  if (toBuild?.figures.size === undefined || rows.some((row) => row.isOwn && row !== toBuild)) return undefined;
-  const outbox = measureConsumerOutbox(toBuild.plan, toBuild.design) ? ', with the consumer outbox' : '';
-  return labelLine('size', [[printHeadline(toBuild.figures.size), `${outbox}.`].flat()]);
+  return { kind: 'table', topic: 'size', table, notes, rows: labelled };
 }
 
 function describeToday({ profile, figures }: Plan): string | undefined {

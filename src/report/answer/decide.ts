@@ -15,20 +15,18 @@ import { constants, joinWords, namePartition, sentenceCase } from '../../model/i
 import { printArgument } from '../../profile/input-names.ts';
 import { printEstimate } from '../../units/index.ts';
 import { printMoney } from '../../units/money.ts';
-import { plainText, type Text } from '../content.ts';
+import { plainText } from '../content.ts';
 import { printExpense } from '../headline.ts';
-import { countLines, form } from './form.ts';
+import { boundsMerge } from '../steps/handler.ts';
+import { form } from './form.ts';
 import { writeFlag } from './input-hints.ts';
 import type { LabelledLine } from './parts.ts';
-import { boundsMerge } from './sizes.ts';
 import { nameAsAdvice, nameInProse } from './why.ts';
 
 /** A question with the design to build now (`toBuild`) and the metric by which designs are compared (`load`). */
 interface Asked extends PricedQuestion {
   readonly toBuild: ComparedDesign;
   readonly load: LoadMeasure;
-  /** Leaves out what the rest of the summary says too, because the whole text has no room. */
-  readonly isBrief: boolean;
 }
 
 const printTime = (seconds: unknown): string => printEstimate(Number(seconds), 's');
@@ -38,10 +36,10 @@ const expenses = { size: ['takes', ''], iops: ['needs', ' IOPS'], writes: ['writ
 
 type Expense = keyof typeof expenses;
 
-function describeExpense({ outcome, toBuild, isBrief }: Asked, measure: Expense): string {
+function describeExpense({ outcome, toBuild }: Asked, measure: Expense): string {
   const [verb, unit] = expenses[measure];
   const [then, now] = [outcome, toBuild].map((row) => plainText(printExpense(row, measure)));
-  const isCompared = !isBrief && then !== now && toBuild.figures[measure] !== undefined;
+  const isCompared = then !== now && toBuild.figures[measure] !== undefined;
   return `${verb} ${then}${unit}${isCompared ? ` instead of ${now}` : ''}`;
 }
 
@@ -53,7 +51,7 @@ function describePrice(asked: Asked): string {
   const raised = measures
     .filter((measure) => needsLess(toBuild, outcome, measure))
     .map((each) => describeExpense(asked, each));
-  const basis = toBuild.plan.cost === undefined ? (asked.isBrief ? ' on AWS' : ' at AWS list prices') : '';
+  const basis = toBuild.plan.cost === undefined ? ' at AWS list prices' : '';
   const bill = `costs ${printMoney(then)} a month instead of ${printMoney(now)}${basis}`;
   const gain = then < 0.9 * now ? bill : lowered && describeExpense(asked, lowered);
   const losses = [...raised, ...(now < 0.9 * then ? [bill] : [])];
@@ -61,17 +59,13 @@ function describePrice(asked: Asked): string {
   return losses.length === 0 ? gain : `${gain}, but ${joinWords(losses)}`;
 }
 
-/** For a question that precedes the steps, which define the word. */
-const definition = ' (an event that is published again)';
-
 /** What must hold for the outcome, but not for the design to build, as questions. */
-function listPremises({ outcome, toBuild, values, isUrgent, isBrief }: Asked): readonly string[] {
+function listPremises({ outcome, toBuild, values }: Asked): readonly string[] {
   const { resends, replays } = outcome.reach;
   const isOrdered = hasTable(outcome.design, 'offsets') && !hasTable(toBuild.design, 'offsets');
   const isShorter = replays < toBuild.reach.replays && ('horizons.replay' in values || replays < toBuild.reach.resends);
   return [
-    'producer.stableEventTime' in values &&
-      `does a resend${isUrgent && !isBrief ? definition : ''} keep the event's time`,
+    'producer.stableEventTime' in values && `does a resend keep the event's time`,
     isOrdered && `is each ${namePartition(outcome.plan.profile)} processed in order`,
     isShorter
       ? `do duplicates come within ${printTime(replays)}`
@@ -103,30 +97,31 @@ const askAboutDelay = (question: string, input: string, asked: Asked): string =>
   `${question} For ${printTime(asked.values[input])}, ${describeOutcome(asked)}`;
 
 function askAboutResends(asked: Asked): string {
-  const { toBuild, otherwise, isUrgent, isBrief } = asked;
+  const { toBuild, otherwise } = asked;
   const { design, reach, plan } = toBuild;
   const origin =
     findResendWindow(plan.profile) === undefined
       ? `${printTime(constants.assumedResendDelay.value)} is assumed`
       : `${printTime(reach.resends)} follows from your window`;
   const sentences = [
-    `How late can a resend${isUrgent && !isBrief ? definition : ''} come?`,
+    `How late can a resend come?`,
     // For an inbox, the summary already says that the window is a guess, so that is not repeated here.
     ...(usesWindow(design) ? [] : [`${origin}.`]),
-    ...(otherwise && !isUrgent ? [`For ${printTime(otherwise.seconds)}, use ${nameAsAdvice(otherwise.design)}.`] : []),
+    ...(otherwise ? [`If it can take ${printTime(otherwise.seconds)}, use ${nameAsAdvice(otherwise.design)}.`] : []),
   ];
   return askAboutDelay(sentences.join(' '), 'producer.upstreamHorizon', asked);
 }
 
 /** For each unknown fact, writes the question and what follows from the answer. The caller appends the flags. */
 const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
-  'provider-key': ({ values, toBuild, outcome, isBrief }) => {
+  'provider-key': (asked) => {
+    const { values, toBuild, outcome } = asked;
     const period = printTime(values['effect.idempotencyKeyWindow']);
     if (hasTable(toBuild.design, 'call-results'))
       return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
-    const size = outcome.figures.size && ` (${plainText(printExpense(outcome, 'size'))})`;
-    const results = findLaterCall(toBuild.plan.profile) ? '' : ` and store each result${size ?? ''}`;
-    return `Does the provider accept an idempotency key? If it keeps one for ${period}, send it${results}${isBrief ? '' : ', so that a repeated call has no effect'}. Enter its own time, or none`;
+    const price = outcome.figures.size ? `, which ${describeExpense(asked, 'size')}` : '';
+    const results = findLaterCall(toBuild.plan.profile) ? '' : ` and store each result${price}`;
+    return `Does the provider accept an idempotency key? If it keeps one for ${period}, a repeated call has no effect. Then send it${results}`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no other table",
   'state-store': ({ values, outcome }) => {
@@ -150,20 +145,15 @@ export function describeQuestion(question: PricedQuestion, toBuild: ComparedDesi
   };
   const entries = Object.entries(values);
   const flags = entries.map(([input, value]) => writeFlag(input, value, toBuild.plan.profile));
-  // Flags that do not fit on one line are broken between them.
-  const pieces = countLines({ code: flags.join(' ') }) > 1 ? flags : [flags.join(' ')];
-  const write = (words: string): Text => [`${words}:`, ...pieces.flatMap((code) => [' ', { code }])];
-  const ask = (isBrief: boolean): string => questions[fact]({ ...question, toBuild, load, isBrief });
-  const whole = ask(false);
-  const words = countLines(write(whole)) > form.decide.lines ? ask(true) : whole;
+  const words = questions[fact]({ ...question, toBuild, load });
   const topic = question.isUrgent ? 'decide-first' : 'decide';
   return {
     kind: 'line',
     topic,
     label: form[topic].label,
-    sentences: [write(words)],
+    sentences: [[`${words}: `, { code: flags.join(' ') }]],
     offer: {
-      text: `${whole}.`,
+      text: `${words}.`,
       values: Object.fromEntries(entries.map(([input, value]) => [input, printArgument(input, value)])),
     },
   };

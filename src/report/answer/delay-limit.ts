@@ -2,8 +2,6 @@ import {
   describeJointLimit,
   hasDedupTable,
   inputDelays,
-  isQueue,
-  lacksDeadLetters,
   missesOnlyTimeouts,
   reliesOnWindow,
   type Design,
@@ -13,13 +11,12 @@ import {
 import { hasTrait, isFromPreset, isOpen, isUserEntered, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import type { Text } from '../content.ts';
-import { omitUndefined, templateText } from '../template.ts';
+import { omitUndefined } from '../template.ts';
 import { hasFlag, withFlags } from './input-hints.ts';
+import { hasRedrives, type WindowReason } from './window-reason.ts';
 
 const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefined =>
   inputDelays.find(({ input }) => input === inputs[0]);
-
-export const hasRedrives = ({ profile }: Plan): boolean => isQueue(profile) && !lacksDeadLetters(profile);
 
 const isOutage = (requirement: Requirement): boolean => delayOf(requirement)?.trigger === 'outage';
 
@@ -38,16 +35,6 @@ function describeSum(delays: readonly Requirement[]): string {
 }
 
 /**
- * The step of a design with reconciliation: look up an old call at the provider before repeating it.
- * Such a design expects late duplicates, so this step replaces the limit on their delay.
- */
-function describeLookup(plan: Plan, design: Design): Text | undefined {
-  if (design.guarantee?.(plan.profile) !== 'reconciled' || !reliesOnWindow(design, 'keys.window')) return undefined;
-  const call = plan.figures.has('keys.window') ? 'older than {keys.window}' : 'whose key may have expired';
-  return templateText(`Before you repeat a call ${call}, look it up at the provider`, plan);
-}
-
-/**
  * Merges limits within 5% of each other, such as 7 d and 6.99 d, into the shorter one. A limit is not lowered below a
  * delay that is known to occur.
  */
@@ -61,14 +48,14 @@ function findSharedLimit({ horizons }: Plan, limit: number, delays: readonly Req
 export interface DelayLimit {
   /** The limit on the likeliest delay. */
   readonly limit?: Text;
-  /** What the user must do about a later duplicate, for a design that expects them. */
-  readonly action?: Text;
   /** A further limit, usually on an outage. */
   readonly more?: Text;
   /** The ids of the requirements whose own sentence the text contains, so that no report repeats them. */
   readonly quoted: readonly string[];
   /** Whether `limit` is that on resends. */
   readonly namesResend?: boolean;
+  /** Whether `limit` says which delay sets the window. */
+  readonly explainsWindow?: boolean;
 }
 
 /**
@@ -100,20 +87,21 @@ export function describeDelays(
   design: Design,
   delays: readonly Requirement[],
   isAsked: boolean,
+  reason: WindowReason | undefined,
 ): DelayLimit | undefined {
   const lead = delays.find((each) => !isOutage(each)) ?? delays[0];
   if (lead === undefined) return undefined;
   const { limit = '' } = lead;
   const seconds = findSharedLimit(plan, lead.seconds ?? 0, delays);
-  if (
-    hasTrait(plan.profile, 'source', 'answers-callers') &&
-    !isOutage(lead) &&
-    describeLookup(plan, design) === undefined
-  )
+  // A design with reconciliation expects late duplicates, and has a step for them in place of a limit.
+  const looksUp = design.guarantee?.(plan.profile) === 'reconciled' && reliesOnWindow(design, 'keys.window');
+  const clause = reason?.seconds === seconds && !hasDedupTable(design) ? reason.clause : undefined;
+  const within = printEstimate(seconds, 's');
+  if (hasTrait(plan.profile, 'source', 'answers-callers') && !isOutage(lead) && !looksUp)
     return {
-      limit: `A caller retries within ${printEstimate(seconds, 's')}`,
-      action: 'Document that a later retry counts as a new request',
+      limit: withFlags(plan, `A caller retries within ${within}${clause ?? ''}`, clause ? ['inbox.window'] : []),
       quoted: [],
+      explainsWindow: clause !== undefined,
     };
   const usesDedupTable = hasDedupTable(design);
   const covered = delays.filter((each) =>
@@ -128,30 +116,27 @@ export function describeDelays(
   const named = flagged.find(({ id }) => id !== 'delay.deadLetter' || hasRedrives(plan)) ?? flagged[0] ?? lead;
   const shared = usesDedupTable
     ? describeSum(covered)
-    : `No duplicate arrives more than ${printEstimate(seconds, 's')} late, not even from ${delayOf(named)?.label}`;
+    : `Every duplicate comes within ${within}${clause ?? `, even from ${delayOf(named)?.label}`}`;
   // `shared` limits all the covered delays at once. Do not use it if it would contradict a known, longer delay.
   const isTimedOut = missesOnlyTimeouts((id) => plan.figures.get<string>(id)?.value, seconds);
   const isGeneral =
     covered.length > 1 && (usesDedupTable || isTimedOut || plan.horizons.every((each) => each.seconds <= seconds));
-  const lookup = describeLookup(plan, design);
   const namesResend =
     design.explain === 'offsets' &&
     !isGeneral &&
     named.id === 'delay.upstream' &&
     delays.every((each) => each === named || each.limit !== named.limit);
-  const within = named.seconds ?? seconds;
-  const ofResend = `A producer that publishes an event again does so within ${printEstimate(within, 's')}${explainMargin(plan, within)}`;
+  const latest = named.seconds ?? seconds;
+  const ofResend = `A resend (an event that a producer publishes again) comes within ${printEstimate(latest, 's')}${explainMargin(plan, latest)}`;
   const words = namesResend ? ofResend : isGeneral ? shared : (named.limit ?? limit);
   const isGuess =
     usesDedupTable &&
     !isAsked &&
     (['producer.upstreamHorizon', 'inbox.shortWindow.length'] as const).every((input) => isOpen(plan.profile, input)) &&
     named.id === 'delay.upstream';
-  const opening = withFlags(
-    plan,
-    isGuess ? `${words}, which is assumed` : words,
-    isAsked && namesResend ? [] : named.inputs,
-  );
+  const explainsWindow = isGeneral && !looksUp && clause !== undefined;
+  const inputs = explainsWindow && reason?.input && hasFlag(plan, reason.input) ? [reason.input] : named.inputs;
+  const opening = withFlags(plan, isGuess ? `${words}, which is assumed` : words, isAsked && namesResend ? [] : inputs);
   // Add the tightest limit that the first sentence leaves out. A limit on every duplicate implies the limits on longer
   // outages, but the limit for a dedup table concerns only resends and implies none.
   const [tighter] = delays
@@ -160,6 +145,6 @@ export function describeDelays(
     )
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
   const more = tighter && withFlags(plan, tighter.limit ?? '', tighter.inputs);
-  const quoted = omitUndefined([isGeneral || lookup ? undefined : named.id, tighter?.id]);
-  return { ...(lookup ? { action: lookup } : { limit: opening }), ...(more && { more }), quoted, namesResend };
+  const quoted = omitUndefined([isGeneral || looksUp ? undefined : named.id, tighter?.id]);
+  return { ...(!looksUp && { limit: opening }), ...(more && { more }), quoted, namesResend, explainsWindow };
 }

@@ -1,14 +1,22 @@
-// The "Duplicates per day" part of the summary, and the table of all causes in the full report.
-import type { Plan } from '../../model/index.ts';
-import { evaluateProfile } from '../../model/index.ts';
+// The "Duplicates per day" part of the summary.
+import {
+  type Design,
+  evaluateProfile,
+  hasSeparateKeys,
+  hasTable,
+  ignoresDuplicates,
+  type Plan,
+} from '../../model/index.ts';
 import { sentenceCase, joinWords, applies, isStated, quantity, withValues } from '../../model/inputs.ts';
 import { printEstimate, printCount } from '../../units/index.ts';
 import { nameFlagOrKey } from '../../profile/input-names.ts';
-import { type Amount, type Cell, type Inline, joinSentences, type Section, type Table, type Text } from '../content.ts';
+import { type Amount, type Cell, type Inline, joinSentences, type Table, type Text } from '../content.ts';
+import { classifyCause } from '../diagram/missed.ts';
+import { groupBy } from '../group-by.ts';
 import { listCauses } from '../sections/duplicates.ts';
 import { hasFlag } from './input-hints.ts';
 import { describeInterruption, type Interruption } from './interruption.ts';
-import { type Answer, labelLine, type Part } from './parts.ts';
+import { labelLine, type Part } from './parts.ts';
 
 /** The mean and the worst case per day: Infinity if unbounded, undefined if unknown. */
 type Counts = readonly (number | undefined)[];
@@ -19,13 +27,10 @@ interface Cause {
   readonly counts: Counts;
 }
 
-/** What removes the cause with this metric, such as `step 1`. */
+/** What removes the cause with this metric, such as `stored offsets`. */
 type NameRemedy = (figure: string) => string;
 
 const title = 'Duplicates per day';
-
-/** The most rows of causes in the summary. If there are more, the smallest are merged into "other causes". */
-const mostCauses = 4;
 
 /** Fewer duplicates round to zero, so reports give no number for them. */
 export const leastCount = 0.005;
@@ -84,14 +89,9 @@ const countTotal = ({ figures }: Plan, causes: readonly Cause[]): Counts =>
     return sum !== undefined && sum > 1.01 * total + causes.length ? Math.round(total) : sum;
   });
 
-const bySize = (one: Cause, other: Cause): number =>
-  (other.counts[0] ?? 0) - (one.counts[0] ?? 0) || (other.counts[1] ?? 0) - (one.counts[1] ?? 0);
-
-function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, nameRemedy?: NameRemedy): Text {
-  const [mean = 0, worst = 0] = countTotal(plan, causes);
-  const [largest] = causes.toSorted(bySize);
-  const source = `${causes.length > 1 ? ', most' : ''} from ${largest?.label ?? ''}`;
-  const remedy = causes.length === 1 && nameRemedy ? ` (removed by ${nameRemedy(largest?.ids[0] ?? '')})` : '';
+function describeInProse(plan: Plan, cause: Cause, unknown: string, nameRemedy?: NameRemedy): Text {
+  const [mean = 0, worst = 0] = countTotal(plan, [cause]);
+  const remedy = nameRemedy ? ` (removed by ${nameRemedy(cause.ids[0] ?? '')})` : '';
   const count = (value: number, id: string | undefined): readonly Inline[] => {
     if (value === Infinity) return ['An unbounded number'];
     return value < 1 ? ['Less than 1 per day'] : [toAmount(value, id), ' per day'];
@@ -100,27 +100,8 @@ function describeInProse(plan: Plan, causes: readonly Cause[], unknown: string, 
   return [
     ...(mean > 0 ? count(mean, totalIds[0]) : [...count(worst, totalIds[1]), ' at worst']),
     ...(mean > 0 && worst > Math.max(1, 1.01 * mean) ? [' (', upper, ' at worst)'] : []),
-    `${source}${remedy}${unknown === '' ? '' : `, not counting ${unknown}`}.`,
+    ` from ${cause.label}${remedy}${unknown === '' ? '' : `, not counting ${unknown}`}.`,
   ];
-}
-
-/** The table of causes as one sentence, which keeps the mean and the remedy of the two largest. */
-function listInProse(plan: Plan, counted: readonly Cause[], nameRemedy?: NameRemedy): Text {
-  const causes = roundAlike(counted).toSorted(bySize);
-  const [mean, worst] = countTotal(plan, causes).map((count, column) => printCell(count, totalIds[column]));
-  const largest = causes.slice(0, 2).flatMap(({ label, ids: [id = ''], counts: [count] }, at) => {
-    const remedy = nameRemedy ? ` (${nameRemedy(id)})` : '';
-    return [at === 0 ? ': ' : ', ', printCell(count, id), ` from ${label}${remedy}`].flat();
-  });
-  const unknown = describeUnknown(plan, undefined, 1);
-  return [
-    mean ?? '',
-    ' per day (',
-    worst ?? '',
-    ' at worst)',
-    ...largest,
-    unknown === '' ? '.' : `, without ${unknown}.`,
-  ].flat();
 }
 
 /**
@@ -153,55 +134,53 @@ function describeUnknown({ unknownCauses }: Plan, except: Interruption | undefin
   return names.length > most ? 'causes of unknown rate' : joinWords(names);
 }
 
-/** The flags that give a count of duplicates. Empty if the plan has one. */
-export function listCountFlags(plan: Plan): readonly string[] {
-  if (listCounted(plan).length > 0 || plan.figures.get('sender.retryTime')?.value === 0 || describeInterruption(plan))
-    return [];
+/** For a plan without any count: why it has none, or the flags that give one. */
+function explainMissingCount(plan: Plan): readonly Text[] {
+  if (plan.figures.get('sender.retryTime')?.value === 0)
+    return ['The sender never retries by itself, so only a redelivery that you ask for can repeat an event.'];
   const flags = plan.unknownCauses
     .flatMap(({ inputs: [input = '', ...others] }) => (others.length === 0 && hasFlag(plan, input) ? input : []))
     .map((input) => nameFlagOrKey(input, plan.profile));
-  return [...new Set(flags)];
+  return flags.length > 0 && plan.figures.has('traffic.perSecond')
+    ? [`Unknown. A count needs ${joinWords([...new Set(flags)])}.`]
+    : [];
 }
 
-/**
- * Duplicates per day by cause. The result is a table, or a single line if `isBrief` is set, fewer than two causes have
- * a count, or only the duplicates per crash are known for one cause. Undefined if nothing is known: "Next" then names the
- * flags.
- */
-export function summarizeDuplicates(plan: Plan, isBrief: boolean, nameRemedy?: NameRemedy): Part | undefined {
-  const counted = listCounted(plan);
-  const interruption = describeInterruption(plan);
-  if (counted.length === 0 && interruption === undefined && plan.figures.get('sender.retryTime')?.value === 0)
-    return labelLine('duplicates', [
-      'The sender never retries by itself, so only a redelivery that you ask for can repeat an event.',
-    ]);
-  const concurrency = describeConcurrency(plan);
-  const line = labelLine('duplicates', [
-    ...(counted.length === 0
-      ? []
-      : [
-          joinSentences([
-            describeInProse(plan, counted, describeUnknown(plan, interruption), isBrief ? undefined : nameRemedy),
-            ...concurrency,
-          ]),
-        ]),
-    ...(interruption === undefined ? [] : [describePerCrash(interruption, counted.length === 0)]),
-  ]);
-  if (isBrief || counted.length < 2 || interruption !== undefined) return line;
-  return {
-    kind: 'table',
-    topic: 'duplicates',
-    table: tabulateCauses(plan, title, mostCauses, nameRemedy),
-    notes: concurrency,
-    shorten: () => labelLine('duplicates', [listInProse(plan, counted, nameRemedy)]),
+/** Whether the broker's own deduplication outlasts the producer's retries, so that none reaches the consumer. */
+const absorbsRetries = ({ figures }: Plan): boolean =>
+  (figures.get('broker.window')?.value ?? -1) >= (figures.get('horizon.producerRetry')?.value ?? Infinity);
+
+/** Names the part of a design that removes each cause. Undefined if the design removes none. */
+export function nameRemedies(plan: Plan, design: Design): NameRemedy | undefined {
+  const { profile } = plan;
+  if (ignoresDuplicates(design) || (design.guarantee?.(profile) === 'reconciled' && design.tables.length === 0))
+    return undefined;
+  return (figure) => {
+    const cause = classifyCause(figure);
+    if (cause === 'producerRetry' && absorbsRetries(plan)) return 'the broker';
+    const part = (design.components ?? [design]).find(({ passes }) => (passes?.[cause] ?? 'all') !== 'all');
+    if (part === undefined) return 'nothing';
+    const hasGap =
+      cause === 'redelivery' &&
+      (hasTable(design, 'claims') || (hasTable(design, 'keys') && hasSeparateKeys(profile, design)));
+    const name = design.hasUniqueRow ? 'unique key' : ((part === design ? design.briefName : undefined) ?? part.name);
+    return `${name}${hasGap ? ', in part' : ''}`;
   };
 }
 
-/** Every cause, unless the summary already has them all. */
-export function duplicatesSection(plan: Plan, { parts }: Answer): Section | undefined {
-  const form = parts.find(({ topic }) => topic === 'duplicates')?.kind;
-  const shown = form === 'table' ? mostCauses : Number(form !== undefined);
-  return listCounted(plan).length > shown ? { title, blocks: [tabulateCauses(plan, 'cause', Infinity)] } : undefined;
+/** Duplicates per day by cause: a table, or a line if fewer than two causes have a count. */
+export function summarizeDuplicates(plan: Plan, nameRemedy?: NameRemedy): Part | undefined {
+  const [first, ...others] = listCounted(plan);
+  const interruption = describeInterruption(plan);
+  const perCrash = interruption === undefined ? [] : [describePerCrash(interruption, first === undefined)];
+  if (first === undefined) return labelLine('duplicates', interruption ? perCrash : explainMissingCount(plan));
+  const concurrency = describeConcurrency(plan);
+  if (others.length > 0) {
+    const table = tabulateCauses(plan, describeUnknown(plan, interruption, 2), nameRemedy);
+    return { kind: 'table', topic: 'duplicates', table, notes: [...concurrency, ...perCrash] };
+  }
+  const count = describeInProse(plan, first, describeUnknown(plan, interruption), nameRemedy);
+  return labelLine('duplicates', [joinSentences([count, ...concurrency]), ...perCrash]);
 }
 
 function labelTotal({ figures }: Plan): string {
@@ -211,14 +190,11 @@ function labelTotal({ figures }: Plan): string {
     : 'total';
 }
 
-function tabulateCauses(plan: Plan, head: string, most: number, nameRemedy?: NameRemedy): Table {
-  const unknown = describeUnknown(plan, undefined, 2);
+function tabulateCauses(plan: Plan, unknown: string, nameRemedy?: NameRemedy): Table {
   const causes = roundAlike(listCounted(plan));
-  const others = causes.length > most ? causes.toSorted(bySize).slice(most - 1) : [];
   const total = countTotal(plan, causes);
   const isLimited = sumCounts(causes).some((sum, column) => sum !== total[column]);
-  const remedy = (...named: readonly Cause[]): string =>
-    joinWords([...new Set(named.map(({ ids: [id = ''] }) => nameRemedy?.(id) ?? ''))]);
+  const remedy = ({ ids: [id = ''] }: Cause): string => nameRemedy?.(id) ?? '';
   const toCells = ({ label, ids, counts }: Cause, remark: string): Cell[] => [
     label,
     ...counts.map((count, column) => printCell(count, ids[column])),
@@ -227,7 +203,7 @@ function tabulateCauses(plan: Plan, head: string, most: number, nameRemedy?: Nam
   return {
     kind: 'table',
     columns: [
-      { head, align: 'left' },
+      { head: title, align: 'left' },
       { head: 'mean', align: 'right' },
       { head: 'worst', align: 'right' },
       ...(unknown === '' && nameRemedy === undefined
@@ -235,14 +211,13 @@ function tabulateCauses(plan: Plan, head: string, most: number, nameRemedy?: Nam
         : [{ head: nameRemedy ? 'removed by' : '', align: 'left', prose: true } as const]),
     ],
     rows: [
-      ...causes
-        .filter((cause) => !others.includes(cause))
-        // localeCompare would load the collation data, which adds 2% to the time of a plan.
-        .toSorted((one, other) => Number(remedy(one) > remedy(other)) - Number(remedy(one) < remedy(other)))
+      // The largest comes first, and the causes that one part of the design removes stay together.
+      ...groupBy(
+        causes.toSorted((one, other) => (other.counts[0] ?? 0) - (one.counts[0] ?? 0) || 0),
+        remedy,
+      )
+        .flat()
         .map((cause) => toCells(cause, remedy(cause))),
-      ...(others.length === 0
-        ? []
-        : [toCells({ label: 'other causes', ids: [], counts: sumCounts(others) }, remedy(...others))]),
       toCells(
         { label: isLimited ? 'total, at capacity' : labelTotal(plan), ids: totalIds, counts: total },
         unknown && `(without ${unknown})`,

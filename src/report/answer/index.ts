@@ -1,12 +1,11 @@
 // Assembles the summary of a plan, which the code calls the answer. Quoted names such as "Why" and "Safe if" are the
-// labels of its parts. `form` lists the parts in order, with the number of lines that each may take.
+// labels of its parts. `form` lists the parts in order.
 import {
   type ComparedDesign,
   compareDesigns,
   type Design,
   type DesignComparison,
   designOf,
-  type Finding,
   findQuestion,
   type Gate,
   keepsOwnDesign,
@@ -24,18 +23,18 @@ import {
 import { isOpen } from '../../model/inputs.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
-import { findProblem } from '../sections/problem.ts';
+import { listSteps } from '../steps/index.ts';
 import { omitUndefined } from '../template.ts';
 import { markFixed } from './after-fix.ts';
-import { type ListedAssumption, listAssumptions, printAssumptions, selectAssumptions } from './assumptions.ts';
+import { type ListedAssumption, listAssumptions, printAssumptions } from './assumptions.ts';
 import { type LabelledRow, labelRow, tabulateDesigns } from './comparison.ts';
-import { type Conditions, joinConditions, listConditions } from './conditions.ts';
+import { type Conditions, listConditions } from './conditions.ts';
 import { describeQuestion } from './decide.ts';
-import { summarizeDuplicates } from './duplicates.ts';
+import { nameRemedies, summarizeDuplicates } from './duplicates.ts';
 import { type Depth, form, type LabelledTopic, selectFacts, type Selection, toFacts } from './form.ts';
 import { stateLoneOutbox } from './lone-outbox.ts';
 import { listNotes, suggestLibrary } from './notes.ts';
-import { type Answer, labelLine, type LabelledLine } from './parts.ts';
+import { type Answer, labelLine, type LabelledLine, type Part } from './parts.ts';
 import { listProblems } from './problems.ts';
 import {
   describeOwnWrites,
@@ -45,11 +44,11 @@ import {
   summarizeGrowth,
   describeStatedMemory,
 } from './provision.ts';
-import { listRecommendations } from './recommendation.ts';
+import { listRecommendations, writeHeadline } from './recommendation.ts';
 import { describeOffer, describeSaving, describeShorterMerge } from './saving.ts';
 import { describeMerge, describeOutbox, describeSizes } from './sizes.ts';
-import { listSteps, nameRemedies } from './steps.ts';
 import { listReasons } from './why.ts';
+import { explainRetention } from './window-reason.ts';
 import { describeWorkload } from './workload.ts';
 
 /**
@@ -71,23 +70,10 @@ export interface FullAnswer extends Answer {
   readonly savingInputs: readonly string[];
   /** The ids of the requirements that the summary prints in full, so that the full report need not repeat them. */
   readonly quotedLimits: readonly string[];
-  /** The conditions of "Safe if", before any are joined to fit a terminal. */
-  readonly conditions: readonly Text[];
-  /** The ids of the requirements that the summary covers without shortening them. */
-  readonly statedLimits: readonly string[];
-  /** The sentences that did not fit in "Why", "Provision" and "Assumed". `assumed` includes those of "Safe if". */
-  readonly omitted: Readonly<Record<'why' | 'provision' | 'assumed', readonly Text[]>>;
+  /** The details that the summary leaves out of "Why", "Provision" and "Safe if". */
+  readonly omitted: Readonly<Record<'why' | 'provision' | 'conditions', readonly Text[]>>;
   /** All assumptions, including minor ones. They are ranked on first access. */
   readonly assumptions: readonly ListedAssumption[];
-}
-
-/**
- * Whether the fix of the problem already reports all duplicates of the plan (within 1%), so that "Duplicates" is
- * redundant.
- */
-function countsAll({ figures }: Plan, problem: Finding | undefined): boolean {
-  const fixed = problem?.fix?.duplicates;
-  return fixed !== undefined && (figures.get('duplicates.total')?.value ?? 0) <= 1.01 * (fixed.before ?? Infinity);
 }
 
 /** Builds "Safe if" and "Assumed", which must not repeat each other. */
@@ -96,45 +82,29 @@ function listCaveats(
   fixed: Plan,
   design: Design,
   depth: Depth,
-  { inputs: limited, namesResendDelay, facts, omitted }: Conditions,
-): Pick<FullAnswer, 'parts' | 'conditions' | 'quotedLimits'> & Pick<Selection, 'omitted'> {
+  { inputs: limited, namesResendDelay, facts }: Conditions,
+): Pick<FullAnswer, 'parts' | 'quotedLimits'> {
   // An assumption is dropped if "Safe if" has a limit on the same input. A decisive value of a preset stays, because
   // "Safe if" names the preset only for the resend delay.
   const isRepeated = ({ inputs }: ListedAssumption): boolean =>
     namesResendDelay && inputs.includes('producer.upstreamHorizon');
-  const mainAssumptions = listAssumptions(stated, fixed, design).filter(
+  const assumptions = listAssumptions(stated, fixed, design).filter(
     (each) =>
       !isRepeated(each) &&
       ((each.ofPreset && each.isDecisive) || !each.inputs.some((input) => limited.includes(input))),
   );
-  const selected = selectAssumptions(mainAssumptions);
-  // If the assumed kind of effect is wrong, the effect could be applied twice. So if "Assumed" has no room for this
-  // assumption, it moves to "Safe if".
-  const displaced = mainAssumptions.filter((each) => each.inputs.includes('effect.kind') && !selected.includes(each));
-  const conditions = [...facts, ...displaced.map(({ brief }) => brief)];
-  const isKept = ({ ofPreset, inputs }: ListedAssumption, at: number): boolean =>
-    at === 0 || ofPreset !== undefined || inputs.length === 0 || inputs.includes('effect.kind');
-  const others = mainAssumptions.filter((each) => !selected.includes(each) && !displaced.includes(each));
+  // If the assumed kind of effect is wrong, the effect can be applied twice, so it is a condition.
+  const ofEffect = assumptions.filter(({ inputs }) => inputs.includes('effect.kind'));
+  const others = assumptions.filter((each) => !ofEffect.includes(each));
   return {
     parts: omitUndefined([
-      labelLine('safe-if', joinConditions(conditions)),
-      withBrief(labelLine('assumed', printAssumptions(selected, depth === 'full')), () =>
-        labelLine('assumed', printAssumptions(selected.filter(isKept), false)),
-      ),
+      labelLine('safe-if', [...ofEffect.map(({ brief }) => brief), ...facts]),
+      labelLine('assumed', printAssumptions(others, depth === 'full')),
     ]),
-    conditions,
     // The assumed effect says that the handler calls no service.
-    quotedLimits:
-      isOpen(fixed.profile, 'effect.kind') && mainAssumptions.some(({ inputs }) => inputs.includes('effect.kind'))
-        ? ['no-other-effect']
-        : [],
-    omitted: [...omitted, ...printAssumptions(others, false)],
+    quotedLimits: isOpen(fixed.profile, 'effect.kind') && ofEffect.length > 0 ? ['no-other-effect'] : [],
   };
 }
-
-/** Adds the shorter version of a part. Few summaries need it, so it is written on demand. */
-const withBrief = (line: LabelledLine | undefined, write: () => LabelledLine | undefined): LabelledLine | undefined =>
-  line && { ...line, shorten: write };
 
 const topics = Object.keys(form);
 
@@ -144,7 +114,6 @@ const topics = Object.keys(form);
  */
 export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): FullAnswer {
   const fixed = planCorrected(stated) ?? stated;
-  const problem = findProblem(stated);
   const { key } = keepsOwnDesign(stated) ? fixed.selected : fixed.recommendation;
   const design = designOf({ key });
   // If the user's table seems to belong to a library that they have not named, its design is unknown. There are then no
@@ -153,12 +122,14 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const comparison = { ...compareDesigns(stated), ...(!isKnown && { rows: [], unlisted: [], toBuild: undefined }) };
   const { toBuild, load } = comparison;
   const question = findQuestion(stated, comparison);
-  const conditions = listConditions(fixed, design, depth, 'producer.upstreamHorizon' in (question?.values ?? {}));
-  const steps = isKnown ? listSteps(stated, fixed, design, conditions.actions) : [];
+  const retention = explainRetention(stated, fixed, design);
+  const isAsked = 'producer.upstreamHorizon' in (question?.values ?? {});
+  const conditions = listConditions(fixed, design, depth, isAsked, retention);
+  const steps = isKnown ? listSteps(fixed, design) : [];
   const rival = fixed.figures.has('traffic.perSecond') ? (question?.row ?? findRival(comparison)) : undefined;
-  const table = tabulateDesigns(stated, fixed, comparison, depth, rival);
+  const table = tabulateDesigns(stated, fixed, comparison, depth);
   const reasons = isKnown ? listReasons(stated, fixed, design, comparison, rival) : [];
-  const why = selectFacts(reasons, depth, form.why.lines);
+  const why = selectFacts(reasons, depth);
   const offers = listOffers(comparison, question?.outcome);
   const offered = toBuild ? offers.map((offer, at) => describeOffer(offer, toBuild, at === 0)) : [];
   const offeredInputs = offers.flatMap(({ values }) => Object.keys(values));
@@ -175,22 +146,20 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const [isProducer, outbox] = [publishesOnly(fixed.profile), describeOutbox(stated, fixed)];
   const isSelected = key === fixed.selected.key;
   // Price and growth are those of the user's design, even if another one is to be built.
-  const owner = toFacts('required', isSelected ? undefined : 'For your design:');
+  const owner = toFacts('summary', isSelected ? undefined : 'For your design:');
   const readRam = (plan: Plan): number | undefined => readHeadline(plan).ram?.value;
   const showsStatedRam = isSelected && !isSmall && readRam(stated) === readRam(fixed);
   const shownSizes = (table?.rows.map(({ figures }) => figures) ?? [readHeadline(fixed)]).map(
     ({ size }) => size?.value,
   );
   const memory = showsStatedRam ? undefined : describeStatedMemory(stated, shownSizes);
-  const provide = (plan: Plan, isBrief = false): Selection => {
+  const provide = (plan: Plan): Selection => {
     const facts = [
       ...(isSelected && !isSmall ? listNeeds(plan, depth) : []),
-      ...toFacts('required', isSelected ? describeOwnWrites(plan) : undefined),
+      ...toFacts('summary', isSelected ? describeOwnWrites(plan) : undefined),
       ...listPrices(plan, depth),
-    ].filter(({ rank }) => !isBrief || rank === 'required');
-    // Reserve room for the prefix that `markFixed` may add.
-    const opening = stated.corrected && 'With the fix:';
-    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth, form.provision.lines, opening);
+    ];
+    return selectFacts(facts.length === 0 ? [] : [...owner, ...facts], depth);
   };
   const provision = provide(fixed);
   const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): LabelledLine | undefined =>
@@ -201,33 +170,16 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
       ? undefined
       : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth)));
   const caveats = listCaveats(stated, fixed, design, depth, conditions);
-  const parts = omitUndefined([
+  const parts = omitUndefined<Part>([
     ...listProblems(stated, fixed, gate),
     stateLoneOutbox(stated),
-    ...listRecommendations(
-      stated,
-      fixed,
-      steps,
-      conditions.proviso,
-      question?.isUrgent === true && question.outcome.name !== toBuild?.name,
-    ),
-    // "Duplicates" shrinks to one line when there is a problem to show. If no system is named, the table of causes
-    // stays, because comparing the causes is then the purpose of the plan.
-    countsAll(stated, problem)
-      ? undefined
-      : summarizeDuplicates(
-          stated,
-          problem !== undefined && stated.profile.systems !== undefined,
-          nameRemedies(fixed, design, steps),
-        ),
+    ...listRecommendations(stated, fixed, writeHeadline(fixed, design, conditions, retention)),
+    summarizeDuplicates(stated, isKnown ? nameRemedies(fixed, design) : undefined),
     table,
     labelLine('size', omitUndefined([memory, ...(sizes?.sentences ?? [])])),
-    withBrief(labelLine('why', why.sentences), () => labelLine('why', selectFacts(reasons, depth, 0).sentences)),
+    labelLine('why', why.sentences),
     question && toBuild && describeQuestion(question, toBuild, load),
-    withBrief(
-      afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
-      () => afterFix('provision', (plan) => provide(plan, true).sentences),
-    ),
+    afterFix('provision', (plan) => (plan === fixed ? provision : provide(plan)).sentences),
     afterFix('merge', (plan) => describeMerge(plan, design)),
     isProducer ? labelLine('size', remarkOnSize(outbox)) : labelLine('outbox', outbox),
     afterFix('growth', (plan) =>
@@ -241,6 +193,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     labelLine('library', [...describeLibrary(fixed), ...suggestLibrary(stated)]),
     ...caveats.parts,
     ...listNotes(stated, fixed, gate, depth),
+    steps.length === 0 ? undefined : { kind: 'steps', topic: 'steps', steps },
   ]);
   const listAll = once(() => listAssumptions(stated, fixed, design, true));
   return {
@@ -253,10 +206,8 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
     rows: table?.rows ?? (toBuild ? [{ ...toBuild, label: labelRow(toBuild) }] : []),
     rival,
     savingInputs: [...offeredInputs, ...savings.map(({ change }) => change.input)],
-    conditions: caveats.conditions,
     quotedLimits: [...conditions.quoted, ...caveats.quotedLimits],
-    statedLimits: conditions.stated,
-    omitted: { why: why.omitted, provision: provision.omitted, assumed: caveats.omitted },
+    omitted: { why: why.omitted, provision: provision.omitted, conditions: conditions.omitted },
     get assumptions() {
       return listAll();
     },

@@ -13,7 +13,6 @@ import {
   findOwningLibrary,
   isExplicit,
   isStated,
-  joinWords,
   lacksCleanup,
   type Origin,
   type Profile,
@@ -22,8 +21,6 @@ import type { Inline, Text } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
 import { omitUndefined } from '../template.ts';
-import { listCountFlags } from './duplicates.ts';
-import { countLines, form, formWidth } from './form.ts';
 import { writeFlag } from './input-hints.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
 
@@ -141,13 +138,12 @@ export function describeNextStep(plan: Plan, invocation: Invocation = { ownFlags
   const step = findNextStep(plan);
   const command = step === 'ddl' ? writeDdl(plan, invocation) : undefined;
   const words = step !== 'ddl' ? step : command === undefined ? describeDdl(invocation) : [];
-  const flags = plan.figures.has('traffic.perSecond') ? listCountFlags(plan) : [];
-  const hints = [
-    ...(flags.length === 0 ? [] : [`Add ${joinWords(flags)} to count duplicates, or --full for details.`]),
-    '--full has the details.',
-  ].map((hint): Text => [...words, hint]);
-  const lines = form.next.lines - (command === undefined ? 0 : 1);
-  const text =
-    hints.find((each) => countLines(each, formWidth - 2, command ? formWidth - 2 : formWidth) <= lines) ?? words;
+  const text = [
+    ...(command === undefined && words.length === 0 ? ['Next: '] : words),
+    { code: '-o note.md' },
+    ' writes a design note, and ',
+    { code: '--full' },
+    ' has the details.',
+  ];
   return { ...(command !== undefined && { command }), text };
 }

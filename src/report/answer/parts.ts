@@ -1,4 +1,5 @@
-import type { Table, Text, Tone } from '../content.ts';
+import { joinSentences, type Table, type Text, type Tone } from '../content.ts';
+import type { Step } from '../steps/step.ts';
 import { form, type LabelledTopic, type Topic } from './form.ts';
 
 /** A problem or a recommendation in the summary. */
@@ -8,24 +9,24 @@ export interface Statement {
   /** The symbol in front of it, such as `✓` or `→`. Without one, it continues the previous statement. */
   readonly mark?: string;
   readonly tone?: Tone;
-  /** If the first sentence names the recommended design: what it says besides, for a page that has that name as its title. */
-  readonly withoutName?: Text;
-  /** A numbered list after the first sentence. */
-  readonly steps?: readonly Text[];
+  /** The name of a design. It has a line of its own in a terminal, and the first sentence can continue it. */
+  readonly title?: Text;
+  /** The sentences without the title, for a page that has the name of the design as its heading. */
+  readonly untitled?: readonly Text[];
   /** Each starts a new line. */
   readonly sentences: readonly Text[];
 }
+
+/** The paragraphs of a statement, for a format in which its title does not need a line of its own. */
+export const listParagraphs = ({ title, sentences }: Statement): readonly Text[] =>
+  title === undefined ? sentences : [joinSentences([title, ...sentences])];
 
 export interface Comparison {
   readonly kind: 'table';
   readonly topic: Topic;
   readonly table: Table;
-  /** Returns the table shortened to fit the 80 columns of a summary. Only terminal output uses it. */
-  readonly fit?: () => Table;
   /** Sentences below the table. */
   readonly notes?: readonly Text[];
-  /** Returns what a summary that is too long prints instead. */
-  readonly shorten?: () => Part | undefined;
 }
 
 /**
@@ -44,11 +45,15 @@ export interface LabelledLine {
   /** Each starts a new line. */
   readonly sentences: readonly Text[];
   readonly offer?: Offer;
-  /** Returns what a summary that is too long prints instead. */
-  readonly shorten?: () => Part | undefined;
 }
 
-export type Part = Statement | Comparison | LabelledLine;
+export interface StepList {
+  readonly kind: 'steps';
+  readonly topic: 'steps';
+  readonly steps: readonly Step[];
+}
+
+export type Part = Statement | Comparison | LabelledLine | StepList;
 
 /** The content of a plan's summary, independent of the output format. */
 export interface Answer {

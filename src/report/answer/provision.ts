@@ -23,7 +23,7 @@ import { printHeadline } from '../headline.ts';
 import { printCost } from '../sections/cost.ts';
 import { describeServerLoad, describeSpare, describeStoreLoad } from '../sections/load.ts';
 import { omitUndefined, templateText } from '../template.ts';
-import { describeBill, describeTotal } from '../sections/bill.ts';
+import { describeBill, describePriceLists } from '../sections/bill.ts';
 import { type Depth, type Fact, toFacts } from './form.ts';
 import { includesOwnWrites } from './write-units.ts';
 
@@ -136,8 +136,8 @@ function describeSpace(plan: Plan, { diskBytes, memoryBytes }: DesignResources, 
 }
 
 /**
- * Says how fast a dedup table grows in an outage, if the provisioned space does not allow for one. The sentence has the
- * lower priority `detail` if an hour of growth fits in that space.
+ * Says how fast a dedup table grows in an outage, if the provisioned space does not allow for one. The sentence is a
+ * detail if an hour of growth fits in that space.
  */
 function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources): readonly Fact[] {
   if (!hasDedupTable(designOf(plan.selected)) || countsOutage(plan)) return [];
@@ -152,7 +152,7 @@ function describeBacklog(plan: Plan, { diskBytes, memoryBytes }: DesignResources
     { code: '--outage' },
     ').',
   ];
-  return 60 * perMinute < negligible.disk ? [] : toFacts(fits ? 'detail' : 'optional', text);
+  return 60 * perMinute < negligible.disk ? [] : toFacts(fits ? 'full' : 'summary', text);
 }
 
 /**
@@ -210,18 +210,15 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
   const [spare, limit] = describeSpare(plan);
   return [
     ...toFacts(
-      'required',
+      'summary',
       needs.length === 0 ? undefined : [countShards(plan.profile) > 1 ? 'Per shard, ' : '', ...listed, '.'],
     ),
-    ...toFacts('optional', spare),
-    ...toFacts('required', units),
-    ...toFacts(
-      space.length > 0 || units ? 'optional' : 'required',
-      store && [units ? 'The added writes take ' : 'At peak: ', store].flat(),
-    ),
-    ...toFacts('optional', server || store ? undefined : describeUnchecked(plan), limit),
+    ...toFacts('summary', spare),
+    ...toFacts('summary', units),
+    ...toFacts(units ? 'full' : 'summary', store && [units ? 'The added writes take ' : 'At peak: ', store].flat()),
+    ...toFacts('summary', server || store ? undefined : describeUnchecked(plan), limit),
     ...describeBacklog(plan, selected),
-    ...toFacts('optional', wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined),
+    ...toFacts('full', wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined),
   ];
 }
 
@@ -260,13 +257,15 @@ function describeKeyPrice({ figures }: Plan): string {
 
 /** The sentences about the monthly bill of the selected design. */
 export function listPrices(plan: Plan, depth: Depth): readonly Fact[] {
-  // The full report names the price lists and their dates with its bill, so they are not repeated here.
-  const [bill, ...remarks] = describeBill(plan, depth !== 'full');
+  const [bill, ...remarks] = describeBill(plan);
   if (bill === undefined) return [];
   if (designOf(plan.selected).hasUniqueRow && findSelected(plan) === undefined)
-    return toFacts('required', describeKeyPrice(plan));
-  const brief = plan.cost?.instance && plan.cost.totalMonthly ? describeTotal(plan, plan.cost, true) : undefined;
-  return [{ text: bill, rank: 'required', brief }, ...toFacts('optional', ...remarks)];
+    return toFacts('summary', describeKeyPrice(plan));
+  // The full report names the price lists with its bill.
+  return [
+    ...toFacts('summary', bill, ...remarks),
+    ...toFacts('full', depth === 'full' ? undefined : describePriceLists(plan)),
+  ];
 }
 
 /** The size and cost at the end of the projected traffic growth, and the first limit that the growth reaches. */

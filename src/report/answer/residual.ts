@@ -1,8 +1,10 @@
 import {
   canLoseKeysInFailover,
-  designOf,
-  type DesignVerdict,
+  type Design,
   findLaterCall,
+  findResources,
+  hasDedupTable,
+  scriptsOffsets,
   hasSeparateKeys,
   hasTable,
   ignoresDuplicates,
@@ -12,6 +14,7 @@ import {
   storeName,
   storeOf,
 } from '../../model/index.ts';
+import { namePartition } from '../../model/inputs.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
 import { omitUndefined } from '../template.ts';
 
@@ -22,11 +25,12 @@ const countPerDay = (opening: string, value: number): readonly Inline[] | undefi
  * Describes the risk that remains even if a design works as intended, with the number of messages per day that are lost
  * or applied twice. The headline of the summary carries it.
  */
-export function describeResidual(plan: Plan, { key, figures, guarantee }: DesignVerdict): Text | undefined {
+export function describeResidual(plan: Plan, design: Design): Text | undefined {
   const { profile } = plan;
-  const design = designOf({ key });
+  const verdict = plan.designs.find(({ key }) => key === design.key);
   // The name of a design without dedup already says that it removes no duplicates.
-  if (ignoresDuplicates(design)) return undefined;
+  if (verdict === undefined || ignoresDuplicates(design)) return undefined;
+  const { figures, guarantee } = verdict;
   const read = (metric: string | undefined): number => plan.figures.get(metric ?? '')?.value ?? 0;
   const hasClaims = hasTable(design, 'claims');
   const repeated = Math.max(read(figures.hop2Left), hasClaims ? read('claim.repeatedPerDay') : 0);
@@ -56,4 +60,13 @@ export function describeResidual(plan: Plan, { key, figures, guarantee }: Design
     countPerDay('A handler that fails is retried, which repeats any effect that it already had: up to ', retried),
   ]);
   return sentences.length === 0 ? undefined : joinSentences(sentences);
+}
+
+/** The shards of a design whose scripts run on one shard each, because they decide how the user names all keys. */
+export function describeScriptShards(plan: Plan, design: Design): Text | undefined {
+  const { shards = 1 } = findResources(plan, design) ?? {};
+  if (shards === 1 || !scriptsOffsets(plan.profile, design)) return undefined;
+  const partition = namePartition(plan.profile) === 'shard' ? 'stream shard' : 'partition';
+  const resends = hasDedupTable(design) ? `, and a resend must reach the same ${partition}` : '';
+  return `Its ${shards} Redis shards need at least as many ${partition}s. All keys of a ${partition} need one hash tag${resends}.`;
 }

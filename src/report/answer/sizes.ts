@@ -6,6 +6,7 @@ import {
   type HeadlineFigures,
   ignoresDuplicates,
   inputNumber,
+  keepsExpired,
   lacksRowRetention,
   listOwnTables,
   measureDesign,
@@ -24,6 +25,7 @@ import { printHeadline } from '../headline.ts';
 import { omitUndefined, templateText } from '../template.ts';
 import { describeProducer } from '../sections/load.ts';
 import { describeExpired } from '../sections/row-details.ts';
+import { boundsMerge } from '../steps/handler.ts';
 import type { Depth } from './form.ts';
 import { negligible } from './provision.ts';
 
@@ -79,10 +81,6 @@ function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
   return [templateText(`Before compression, a key of ${length} adds ${added} to ${place}.`, plan)];
 }
 
-/** Whether the design writes to a warehouse with a MERGE that has to read only the keys of one dedup window. */
-export const boundsMerge = ({ profile, figures }: Plan, design: Design): boolean =>
-  figures.has('warehouse.mergeBytes') && findKeyPlace(profile, design) === 'written-row';
-
 export function describeMerge(plan: Plan, design: Design): readonly Text[] {
   const unbounded = lacksRowRetention(plan.profile, design)
     ? ' Without that limit, it reads every key: {warehouse.monthBytes} after 30 days, and more each day.'
@@ -120,12 +118,18 @@ function describeDesignSize(plan: Plan, design: Design): readonly Text[] {
   return [joinSentences(['No dedup table is added.', ...keys])];
 }
 
+/** Says why the size of a design is more than its rows times their bytes. */
+export function noteExpired(sized: readonly { readonly plan: Plan; readonly design: Design }[]): string | undefined {
+  if (!sized.some(({ plan, design }) => listOwnTables(design).some((table) => keepsExpired(plan, table))))
+    return undefined;
+  return `${sized.length > 1 ? 'Sizes include' : 'That includes'} expired rows that wait for the cleanup.`;
+}
+
 /** The size of the recommended design, for a summary that has no comparison table. */
 export function describeSizes(plan: Plan, depth: Depth): readonly Text[] {
   const design = designOf(plan.recommendation);
   const tables = listOwnTables(design).map((table) => ({ table, plan }));
-  return omitUndefined([
-    ...describeDesignSize(plan, design),
-    depth === 'summary' ? undefined : describeExpired(plan, tables),
-  ]);
+  const expired = depth === 'summary' ? noteExpired([{ plan, design }]) : describeExpired(plan, tables);
+  const sentences = omitUndefined([...describeDesignSize(plan, design), expired]);
+  return sentences.length === 0 ? [] : [joinSentences(sentences)];
 }

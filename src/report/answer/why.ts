@@ -15,6 +15,7 @@ import {
   hasTable,
   insertsRow,
   isPartitioned,
+  isQueue,
   isSimpler,
   type LoadMeasure,
   needsEventTime,
@@ -28,13 +29,14 @@ import {
 } from '../../model/index.ts';
 import { hasOneWindow, isOpen, isUserEntered, joinWords, sentenceCase } from '../../model/inputs.ts';
 import { isSlowRate, printEstimate, printSignificant } from '../../units/index.ts';
-import { printMoney } from '../../units/money.ts';
-import { plainText } from '../content.ts';
+import { printMoney, roundMoney } from '../../units/money.ts';
+import { plainText, type Text } from '../content.ts';
 import { printExpense } from '../headline.ts';
+import { boundsMerge } from '../steps/handler.ts';
 import { omitUndefined, templateText } from '../template.ts';
 import { findTypedRow, labelRow } from './comparison.ts';
 import { type Fact, toFacts } from './form.ts';
-import { boundsMerge } from './sizes.ts';
+import { describeCovered } from './window-reason.ts';
 import { readUnits } from './write-units.ts';
 
 export function nameInProse(row: ComparedDesign): string {
@@ -53,10 +55,10 @@ type Expense = LoadMeasure | 'size';
 
 const round = (value: number, digits: number): number => Number(value.toPrecision(digits));
 
-/** How to print the difference of two expenses, as a number and its unit. IOPS are first rounded as in the table. */
+/** How to print the difference of two expenses, as a number and its unit. Both are first rounded as in the table. */
 const differences: Readonly<Record<Expense, (more: number, less: number) => readonly [string, string?]>> = {
-  size: (more, less) => [printEstimate(round(more - less, 3), 'B')],
-  bill: (more, less) => [printMoney(more - less), 'a month'],
+  size: (more, less) => [printEstimate(round(round(more, 3) - round(less, 3), 3), 'B')],
+  bill: (more, less) => [printMoney(roundMoney(more) - roundMoney(less)), 'a month'],
   iops: (more, less) => [printSignificant(Math.max(1, Math.round(round(more, 2) - round(less, 2))), '1', 2), 'IOPS'],
   writes: (more, less) => [printEstimate(round(more - less, 3), '1'), 'writes/s'],
 };
@@ -92,10 +94,22 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
   ].filter((gain) => gain !== false);
 }
 
+/** Whether stored offsets keep ids for less time than an inbox. */
+const keepsLess = (toBuild: ComparedDesign, inbox: ComparedDesign): boolean =>
+  hasTable(toBuild.design, 'offsets') && hasTable(inbox.design, 'keys') && toBuild.reach.resends < inbox.reach.resends;
+
+/** Says that the saving comes from keeping ids for less time than an inbox does, and why that is enough. */
+function describeShorterWindow(toBuild: ComparedDesign, inbox: ComparedDesign | undefined): string | undefined {
+  if (inbox === undefined || !keepsLess(toBuild, inbox) || !Number.isFinite(inbox.reach.resends)) return undefined;
+  if (!hasDedupTable(toBuild.design)) return 'It keeps no ids, because offsets catch every replay.';
+  const [own, other] = [toBuild, inbox].map(({ reach }) => printEstimate(reach.resends, 's'));
+  return `It keeps ids for ${own} instead of ${other}, because offsets catch older replays.`;
+}
+
 /** The trade between the design to build and its rival, in numbers. */
 function describeTrade(toBuild: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
   const name = nameInProse(rival);
-  // The sentence on offsets, or the table, says which replays each design catches.
+  // The table says which replays each design catches.
   const gains = listGains(toBuild, rival, load).filter(
     (gain, _at, all) => gain !== 'catches older replays' || all.length === 1,
   );
@@ -107,7 +121,8 @@ function describeTrade(toBuild: ComparedDesign, rival: ComparedDesign, load: Loa
     ...listSaved(rival, toBuild, load, 'more'),
     ...(isSimpler(rival.design, toBuild.design) ? ['more code'] : []),
   ];
-  return `Compared with ${name}, it ${joinWords(gains)}${prices.length === 0 ? '' : `, for ${joinWords(prices)}`}.`;
+  const trade = `${joinWords(gains)}${prices.length === 0 ? '' : `, but takes ${joinWords(prices)}`}`;
+  return `Compared with ${name}, ${keepsLess(toBuild, rival) ? 'that' : 'it'} ${trade}.`;
 }
 
 /** For a rival that saves too little for a row of the table. */
@@ -130,15 +145,14 @@ function describeBills(toBuild: ComparedDesign, rival: ComparedDesign, load: Loa
     return undefined;
   const [own, other] = [toBuild, rival].map(estimateRowBill);
   if (own === undefined || other === undefined) return undefined;
+  const code = isSimpler(rival.design, toBuild.design) ? ' In return, it needs more code.' : '';
   return printMoney(own) === printMoney(other)
     ? `At AWS list prices, ${nameInProse(rival)} has the same bill of ${printMoney(own)} a month.`
-    : `At AWS list prices, it costs ${printMoney(own)} a month, and ${nameInProse(rival)} ${printMoney(other)}.`;
+    : `At AWS list prices, it costs ${printMoney(own)} a month, and ${nameInProse(rival)} ${printMoney(other)}.${code}`;
 }
 
-function describeRate({ rate, side, design, isRough }: DecidingRate): string {
-  const amount = isRough ? `about ${printSignificant(rate, 'msg/s', 2)}` : printEstimate(rate, 'msg/s');
-  return `${sentenceCase(side)} a mean of ${amount}, use ${nameAsAdvice(design)}.`;
-}
+const describeRate = ({ rate, side, design, isRough }: DecidingRate): string =>
+  `${sentenceCase(side)} a mean of ${isRough ? 'about ' : ''}${printSignificant(rate, 'msg/s', 2)}, use ${nameAsAdvice(design)}.`;
 
 /**
  * Gives the rival's load with time-ordered ids, if that is far lower. The planner only assumes random ids, and they can
@@ -157,8 +171,6 @@ function weighRival(
   { load, unlisted }: DesignComparison,
 ): readonly Fact[] {
   const bills = describeBills(toBuild, rival, load);
-  const result = hasDedupTable(toBuild.design) ? 'so ids are kept only for resends' : 'and need no ids';
-  const isOffsets = hasTable(toBuild.design, 'offsets') && hasTable(rival.design, 'keys');
   const { fraction, amount } = clearBillSaving;
   const isSmallSaving =
     isPartitioned(rival) &&
@@ -166,13 +178,15 @@ function weighRival(
     allowsPartitions(toBuild.plan.profile) &&
     (bills ?? load === 'bill');
   return [
-    ...toFacts('required', bills ?? (unlisted.includes(rival) ? dismissRival : describeTrade)(toBuild, rival, load)),
     ...toFacts(
-      'optional',
+      'summary',
+      bills ?? (unlisted.includes(rival) ? dismissRival : describeTrade)(toBuild, rival, load),
       isSmallSaving
         ? `Partitions must save ${printEstimate(fraction, 'share')} and ${printMoney(amount)} to justify their code.`
         : undefined,
-      isOffsets ? `Offsets catch every replay, ${result}.` : undefined,
+    ),
+    ...toFacts(
+      'full',
       describeOrderedIds(toBuild, rival, load),
       hasTable(rival.design, 'offsets') && hasDedupTable(rival.design) && readUnits(rival)
         ? "Batches would remove only that design's offset writes."
@@ -219,35 +233,33 @@ export function listReasons(
   const isRecommended = design.key === fixed.recommendation.key;
   const rate = isRecommended ? findDecidingRate(fixed) : undefined;
   const hasOffsets = hasTable(design, 'offsets');
-  const isExplained = hasOffsets && rival && hasTable(rival.design, 'keys') && findTypedRow(stated, comparison);
+  const typed = findTypedRow(stated, comparison);
+  const inbox = rival && hasTable(rival.design, 'keys') ? rival : typed;
   const { reason = weighed.length === 0 ? fixed.recommendation.reasons[0] : undefined } = fixed.recommendation;
-  // Against stored offsets, the reason for an inbox repeats the trade, unless it rules out a unique key.
-  const isRepeated = rival !== undefined && hasTable(rival.design, 'offsets') && !insertsRow(fixed);
   const ofDesign = isRecommended
     ? reason
     : weighed.length === 0
       ? `The planner would recommend: ${fixed.recommendation.name}.`
       : undefined;
-  // For offsets without a dedup table, the reason only explains a condition, so it is left to the longer reports.
-  const isDetail = hasOffsets && !hasDedupTable(design);
+  // Beside the trade, the reason is a detail, unless it rules out stored offsets or a unique key that have no row.
+  const isDetail =
+    weighed.length > 0 &&
+    !insertsRow(fixed) &&
+    (isQueue(fixed.profile) || comparison.rows.some((row) => hasTable(row.design, 'offsets')));
   // Shards are a large step to take without a reason. After a fix, the problem gives it.
   const shards =
     stated.corrected === undefined && design.key === fixed.selected.key
       ? fixed.decisions.find(({ input }) => input === 'provision.shards')
       : undefined;
-  const shortWindow = describeShortWindow(stated, comparison);
-  const idle = isExplained ? undefined : describeIdleWindow(fixed, design);
+  const idle = hasOffsets && typed ? undefined : describeIdleWindow(fixed, design);
+  const covered =
+    stated.verdict.safe && design.key === stated.selected.key ? describeCovered(fixed, design) : undefined;
+  const fill = (template: string | undefined): Text | undefined => template && templateText(template, fixed);
   return [
-    ...weighed.slice(0, 1),
-    // What the user asked for is answered before the reasons that every such plan has.
-    ...toFacts('required', shortWindow),
-    ...toFacts(shortWindow === undefined ? 'optional' : 'detail', ...weighed.slice(1).map(({ text }) => text)),
-    ...toFacts(
-      weighed.length === 0 ? 'required' : isDetail || isRepeated ? 'detail' : 'optional',
-      ofDesign && templateText(ofDesign, fixed),
-    ),
-    ...toFacts('optional', shards && templateText(shards.reason, fixed)),
-    ...toFacts(shortWindow === undefined ? 'required' : 'optional', rate && describeRate(rate)),
-    ...toFacts('optional', idle && templateText(idle, fixed)),
+    ...toFacts('summary', toBuild && describeShorterWindow(toBuild, inbox)),
+    ...weighed,
+    ...toFacts('summary', describeShortWindow(stated, comparison)),
+    ...toFacts(isDetail ? 'full' : 'summary', fill(ofDesign)),
+    ...toFacts('summary', fill(shards?.reason), rate && describeRate(rate), fill(idle), fill(covered)),
   ];
 }

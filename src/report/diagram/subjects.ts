@@ -1,7 +1,7 @@
 import { type DesignVerdict, keepsOwnDesign, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
 import { omitUndefined } from '../template.ts';
 
-/** A design that the diagrams and the checklist describe. */
+/** A design that the diagrams describe. */
 export interface Subject {
   readonly title: string;
   readonly verdict: DesignVerdict;

@@ -1,9 +1,11 @@
 import type { Plan } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import type { Topic } from '../answer/form.ts';
-import type { Part, Statement } from '../answer/parts.ts';
+import { listParagraphs, type Part, type Statement } from '../answer/parts.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
 import { findingCounts } from '../sections/findings.ts';
+import { groupSteps, stepsTitle } from '../steps/step.ts';
 import { blockHtml } from './blocks.ts';
 import { linkFields } from './field-links.ts';
 import { renderKeyFigures } from './key-figures.ts';
@@ -40,6 +42,12 @@ function renderStatement({ topic, mark, tone }: Statement, blocks: readonly Html
   </div>`;
 }
 
+const renderLine = (label: string, body: readonly Html[]): Html =>
+  html`<dl class="line">
+    <dt>${label}</dt>
+    <dd>${body}</dd>
+  </dl>`;
+
 function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Html {
   const prepare = (text: Text): Text =>
     fixed === plan || statedTopics.has(part.topic) ? text : unlinkChanged(plan, fixed, text);
@@ -50,32 +58,19 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
       : undefined;
     return html`<div class="${part.topic}-table">${blockHtml(plan, table, table.columns[0]?.head ?? '')}${notes}</div>`;
   }
-  const opening = omitsName && part.kind === 'statement' ? part.withoutName : undefined;
-  const sentences = part.sentences.map((sentence, at) =>
-    linkFields(plan, prepare((at === 0 ? opening : undefined) ?? sentence)),
-  );
-  if (part.kind === 'statement') {
-    const paragraphs = sentences.map((sentence) => html`<p>${sentence}</p> `);
-    const steps = part.steps?.map((step) => html`<li>${linkFields(plan, prepare(step))}</li> `);
-    const blocks =
-      steps === undefined
-        ? paragraphs
-        : paragraphs.toSpliced(
-            1,
-            0,
-            html`<ol>
-              ${steps}
-            </ol>`,
-          );
-    return renderStatement(part, blocks.slice(opening === '' ? 1 : 0));
-  }
+  const renderSentences = (sentences: readonly Text[]): readonly Html[] =>
+    sentences.map((sentence) => html`<p>${linkFields(plan, prepare(sentence))}</p> `);
+  if (part.kind === 'statement')
+    return renderStatement(part, renderSentences((omitsName ? part.untitled : undefined) ?? listParagraphs(part)));
+  if (part.kind === 'steps')
+    return html`<section class="steps">
+      <h3>${stepsTitle}</h3>
+      ${groupSteps(part.steps).map(({ owner, text }) => renderLine(sentenceCase(owner), renderSentences([text])))}
+    </section>`;
   const body = part.offer
-    ? html`${linkFields(plan, part.offer.text)} ${renderOffer(part.offer)}`
-    : sentences.map((sentence) => html`<p>${sentence}</p> `);
-  const line = html`<dl class="line">
-    <dt>${part.label}</dt>
-    <dd>${body}</dd>
-  </dl>`;
+    ? [html`${linkFields(plan, part.offer.text)} ${renderOffer(part.offer)}`]
+    : renderSentences(part.sentences);
+  const line = renderLine(part.label, body);
   return part.topic === 'decide' ? html`<div id="decide" tabindex="-1">${line}</div>` : line;
 }
 
@@ -90,10 +85,6 @@ export function renderSkipLinks({ parts }: FullAnswer): Html {
     ${question?.kind === 'line' ? html`<a class="skip" href="#decide" data-go="decide">Skip to “${question.label}”</a>` : undefined}`;
 }
 
-/** Savings come last, so that they do not push the conditions off the first screen. */
-const orderParts = (parts: readonly Part[]): readonly Part[] =>
-  parts.toSorted((one, other) => Number(one.topic === 'saving') - Number(other.topic === 'saving'));
-
 /** The first card of the page: the design, its figures, and then the parts of the summary. */
 export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
   html`<p class="workload">
@@ -101,4 +92,4 @@ export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${markIfAdvised(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${orderParts(answer.parts).map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
+    ${answer.parts.map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;

@@ -71,7 +71,7 @@ function showBill(plan: Plan, { bill, size }: Headline): Tile {
 }
 
 /**
- * Renders the name of the design to build and tiles for its window, size, duplicates and bill, with any fixes applied.
+ * Renders the name of the design to build and tiles for its duplicates, size, window and bill, with any fixes applied.
  */
 export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html {
   const design = designOf({ key });
@@ -87,9 +87,9 @@ export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html 
       ? askFor('workload.throughput')
       : undefined;
   const tiles = {
-    window: showWindow(design, headline),
-    size: unsized ?? showSize(headline),
     duplicates: showDuplicates(plan, headline),
+    size: unsized ?? showSize(headline),
+    window: showWindow(design, headline),
     bill: unsized ?? showBill(plan, headline),
   };
   // The tiles that get a button to show their calculation. Size and bill are sums, so they have no single metric to

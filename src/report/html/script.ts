@@ -1,12 +1,11 @@
-import { adaptPlan } from '../../ddl/adapt.ts';
 import { keysOwnRow, listSpecs } from '../../ddl/design.ts';
 import { renderDdl } from '../../ddl/index.ts';
 import { chooseTarget, isDialect, requireStore } from '../../ddl/targets.ts';
 import { InputError } from '../../errors/input-error.ts';
 import { type Plan, planToBuild } from '../../model/index.ts';
-import { listDesignProblems } from '../plan/design-problems.ts';
 import { nameDownload } from '../plan/profile-files.ts';
 import { fillRounded } from '../template.ts';
+import { prepareScript } from '../steps/script-header.ts';
 import { linkField } from './field-links.ts';
 import { type Html, html } from './markup.ts';
 
@@ -21,8 +20,8 @@ export function printScript(stated: Plan): string {
   const plan = planToBuild(stated);
   if (plan.review?.verdict === 'impossible') return fillRounded(plan.review.headline, plan);
   try {
-    const { printed, judged } = adaptPlan(plan, undefined, {});
-    return renderDdl(printed, undefined, {}, listDesignProblems(judged));
+    const { printed, preface } = prepareScript(plan, undefined, {});
+    return renderDdl(printed, undefined, {}, preface);
   } catch (error) {
     // The rest of the report is valid even if `ddl` rejects the table, so show the error in place of the script.
     if (error instanceof InputError) return error.message;

@@ -61,7 +61,7 @@ function calculateSize({ plan, design, label, figures }: SizedRow): Text | undef
 
 /**
  * Shows how the duplicates, the size of each design's tables and the space to provision are calculated. It ends with
- * the facts that did not fit in the part "Provision" of the summary.
+ * the details of the summary's part "Provision".
  */
 export function arithmeticSection(stated: Plan, answer: FullAnswer): Section | undefined {
   const { plan, key, rows, parts, omitted } = answer;

@@ -1,9 +1,9 @@
-import { findRequirements, type Gate, type Plan } from '../../model/index.ts';
+import type { Gate, Plan } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
-import type { LabelledLine, Part } from '../answer/parts.ts';
+import { type LabelledLine, listParagraphs, type Part, type StepList } from '../answer/parts.ts';
 import { writeValues } from '../../profile/input-names.ts';
 import { describeInapplicable } from '../sections/inapplicable.ts';
-import { listUnmet } from '../sections/limits.ts';
 import { joinSentences, type Text, type Tone } from '../content.ts';
 import { listDifferences } from '../diagram/differences.ts';
 import { traceFlow } from '../diagram/flow.ts';
@@ -14,7 +14,7 @@ import { FlagCollector } from './flags.ts';
 import { renderInputs } from './inputs.ts';
 import { listSupplements } from './supplements.ts';
 import { listDetails } from '../plan/review.ts';
-import { omitUndefined, templateText, toItem } from '../template.ts';
+import { omitUndefined, toItem } from '../template.ts';
 
 export interface MarkdownOptions {
   /** Adds the whole report in folded sections. */
@@ -35,17 +35,13 @@ export function renderNote(
   gate?: Gate,
   { full = false }: MarkdownOptions = {},
 ): string {
-  const subjects = listSubjects(plan);
   const flags = new FlagCollector(answer.plan);
   const blocks = [
     `## ${markdownText(answer.name ?? 'Deduplication plan')}`,
     ...omitUndefined([plan.profile.description, ['Workload: ', answer.workload, '.'].flat()]).map(markdownText),
-    ...answer.parts
-      .filter(({ topic }) => topic !== 'ignored')
-      .flatMap((part) => renderPart(part, answer, flags.reword)),
+    ...answer.parts.filter(({ topic }) => topic !== 'ignored').flatMap((part) => renderPart(part, flags.reword)),
     ...listSupplements(plan, answer).map((section) => markdownSection(flags.rewordSection(section))),
-    ...renderSection('Message flow', renderDiagram(subjects)),
-    ...renderSection('Code review checklist', renderChecklist(plan, subjects, answer, flags.reword)),
+    ...renderSection('Message flow', renderDiagram(listSubjects(plan))),
     ...renderSection('Appendix', renderAppendix(plan, answer, flags.list())),
     ...renderSection('Details', full ? [renderDetails(plan, answer, gate)] : []),
   ];
@@ -64,7 +60,7 @@ function renderAppendix(stated: Plan, answer: FullAnswer, flags: readonly Text[]
   return [
     ...describeInapplicable(plan).map(markdownBlock),
     ...renderInputs(stated),
-    ...parts.filter(({ topic }) => topic === 'ignored').flatMap((part) => renderPart(part, answer, (text) => text)),
+    ...parts.filter(({ topic }) => topic === 'ignored').flatMap((part) => renderPart(part, (text) => text)),
     ...(items.length === 0 ? [] : ['Flags that change this plan:', markdownBlock({ kind: 'list', items })]),
   ];
 }
@@ -78,7 +74,7 @@ const levelLabels: Readonly<Partial<Record<Tone, string>>> = { failure: '**Failu
 
 type Reword = FlagCollector['reword'];
 
-function renderLine(line: LabelledLine, { conditions }: FullAnswer, reword: Reword): readonly string[] {
+function renderLine(line: LabelledLine, reword: Reword): readonly string[] {
   const { topic, label, offer } = line;
   const head = { strong: `${label}:` };
   // These parts quote what the user wrote, which stays as it is.
@@ -89,21 +85,23 @@ function renderLine(line: LabelledLine, { conditions }: FullAnswer, reword: Rewo
     items.map((item) => `${mark} ${markdownText(item)}`).join('\n'),
   ];
   // Only the reader can confirm a "Safe if" condition, so each gets a checkbox.
-  if (topic === 'safe-if') return list('- [ ]', conditions.map(reword));
+  if (topic === 'safe-if') return list('- [ ]', sentences);
   const isProse = sentences.length < 2 || topic === 'duplicates' || topic === 'size';
   return isProse ? [markdownText(joinSentences([head, ...sentences]))] : list('-', sentences);
 }
 
-function renderPart(part: Part, answer: FullAnswer, reword: Reword): readonly string[] {
+const renderChecklist = ({ steps }: StepList, print: (text: Text) => string): readonly string[] =>
+  renderSection('Code review checklist', [
+    steps.map(({ owner, text }) => `- [ ] **${sentenceCase(owner)}:** ${print(text)}`).join('\n'),
+  ]);
+
+function renderPart(part: Part, reword: Reword): readonly string[] {
   const print = (text: Text): string => markdownText(reword(text));
   if (part.kind === 'table') return [markdownBlock(part.table), ...(part.notes ?? []).map(print)];
-  if (part.kind === 'line') return renderLine(part, answer, reword);
+  if (part.kind === 'line') return renderLine(part, reword);
+  if (part.kind === 'steps') return renderChecklist(part, print);
   const mark = levelLabels[part.tone ?? 'good'] ?? part.mark;
-  const paragraphs = part.sentences.map(
-    (sentence, at) => `${at > 0 || mark === undefined ? '' : `${mark} `}${print(sentence)}`,
-  );
-  const list = part.steps?.map((step, at) => `${at + 1}. ${print(step)}`).join('\n');
-  return list === undefined ? paragraphs : paragraphs.toSpliced(1, 0, list);
+  return listParagraphs(part).map((text, at) => `${at > 0 || mark === undefined ? '' : `${mark} `}${print(text)}`);
 }
 
 /** A caption with the name of a design. Omitted if the note describes only one design. */
@@ -120,61 +118,4 @@ function renderDiagram(subjects: readonly Subject[]): readonly string[] {
   const items = listDifferences(flow, traceFlow(other.plan, other.verdict));
   const differences = items.length === 0 ? 'The diagram is the same.' : markdownBlock({ kind: 'list', items });
   return [...diagram, ...renderCaption(subjects, other.title), differences];
-}
-
-/** Conditions that the designs share are listed once, before those of each design. */
-function renderChecklist(
-  stated: Plan,
-  subjects: readonly Subject[],
-  answer: FullAnswer,
-  reword: Reword,
-): readonly string[] {
-  const lists = subjects.map((subject) => ({
-    title: subject.title,
-    tasks: listTasks(subject, subject.plan === stated, answer.statedLimits, reword),
-  }));
-  const isShared = (task: string): boolean => lists.every(({ tasks }) => tasks.includes(task));
-  const groups = [
-    {
-      title: lists.length > 1 ? 'Both designs' : (lists[0]?.title ?? ''),
-      tasks: lists[0]?.tasks.filter(isShared) ?? [],
-    },
-    ...lists.map(({ title, tasks }) => ({ title, tasks: tasks.filter((task) => !isShared(task)) })),
-  ].flatMap(({ title, tasks }) => (tasks.length === 0 ? [] : [...renderCaption(subjects, title), tasks.join('\n')]));
-  const also = answer.conditions.length === 0 ? '' : ', along with the steps and "Safe if"';
-  const legend = `Checked items follow from the inputs and their defaults. Verify the others in the code${also}.`;
-  return groups.length === 0 ? [] : [legend, ...groups];
-}
-
-/**
- * The checklist items for the requirements of a design, without those that the summary already states.
- * @param isStated whether this is the plan as stated, whose failures are listed at the top of the note
- * @param limits the ids of the requirements that the summary states
- */
-function listTasks(
-  { plan, verdict }: Subject,
-  isStated: boolean,
-  limits: readonly string[],
-  reword: Reword,
-): readonly string[] {
-  const requirements = findRequirements(plan, verdict.key).filter(({ kind }) => kind === 'condition');
-  // Skip unverified conditions that compare a window with a delay, because "Safe if" already gives that delay.
-  const windows = verdict.conditions.filter(({ compares }) => compares).map(({ id }) => id);
-  const others = requirements.filter(
-    ({ id, state }) => state === 'met' || (state === 'open' && !limits.includes(id) && !windows.includes(id)),
-  );
-  const problems = isStated ? plan.findings.filter(({ level }) => level === 'failure') : [];
-  const reported = requirements.filter(
-    ({ state, rule }) => state === 'broken' && problems.some((each) => each.rule === rule),
-  );
-  const unmet = [
-    ...(reported.length === 0 ? [] : ['See the failures at the top of this note.']),
-    ...listUnmet(plan, verdict.key, reported),
-  ];
-  return [
-    ...unmet.map((text) => `- [ ] **Not met:** ${markdownText(reword(text))}`),
-    ...others.map(
-      ({ state, text }) => `- [${state === 'met' ? 'x' : ' '}] ${markdownText(reword(templateText(text, plan)))}`,
-    ),
-  ];
 }

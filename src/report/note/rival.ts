@@ -10,7 +10,7 @@ import {
 } from '../../model/index.ts';
 import { findOwningLibrary, joinWords, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
-import { printMoney } from '../../units/money.ts';
+import { printMoney, roundMoney } from '../../units/money.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import { labelRow } from '../answer/comparison.ts';
 import { nameInProse } from '../answer/why.ts';
@@ -65,8 +65,8 @@ function listDrawbacks(
     misses.length === 0 &&
       one.reach.resends < other.reach.resends &&
       `misses a resend that comes after ${printEstimate(one.reach.resends, 's')}`,
-    needsEventTime(one) && !needsEventTime(other) && 'applies a resend twice if that has a new event time',
-    own - bill >= 1 && `costs ${printMoney(own - bill)} a month more`,
+    needsEventTime(one) && !needsEventTime(other) && 'misses a resend with a new event time',
+    own - bill >= 1 && `costs ${printMoney(roundMoney(own) - roundMoney(bill))} a month more`,
     needsLess(other, one, 'size') && `takes ${size}${other.figures.size ? ` instead of ${otherSize}` : ''}`,
     isSimpler(other.design, one.design) && 'needs more code',
   ].filter((drawback) => drawback !== false);

@@ -46,6 +46,6 @@ export function listSupplements(stated: Plan, answer: FullAnswer): readonly Sect
       ...listOf(undefined, listUndiscussed(answer)),
     ]),
     list(qualifyTitle('Thresholds', stated, plan), listThresholds(plan)),
-    list('Other assumptions', omitted.assumed),
+    list('Other assumptions', omitted.conditions),
   ]);
 }

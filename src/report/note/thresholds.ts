@@ -13,7 +13,7 @@ import {
   readHeadline,
 } from '../../model/index.ts';
 import { lowerFirst, quantity, sentenceCase } from '../../model/inputs.ts';
-import { printEstimate } from '../../units/index.ts';
+import { printEstimate, printSignificant } from '../../units/index.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
 import { printHeadline } from '../headline.ts';
 import { labelInput } from '../html/input-words.ts';
@@ -79,9 +79,10 @@ function describeTenfold(today: Plan, rate: number): Text {
 }
 
 function describeFlip({ input, value, side, text }: FlipPoint, plan: Plan): Text {
-  const limit = `${side} ${inputText({ path: input, value }, printEstimate)}`;
   const condition =
-    input === 'workload.throughput' ? sentenceCase(limit) : `If the ${lowerFirst(labelInput(input))} is ${limit}`;
+    input === 'workload.throughput'
+      ? `${sentenceCase(side)} a mean of ${printSignificant(value, 'msg/s', 2)}`
+      : `If the ${lowerFirst(labelInput(input))} is ${side} ${inputText({ path: input, value }, printEstimate)}`;
   return templateText(`${condition}, ${lowerFirst(text)}`, plan);
 }
 

@@ -1,6 +1,5 @@
 import { type Gate, type Plan, planCorrected } from '../../model/index.ts';
 import { qualifyTitle } from '../answer/after-fix.ts';
-import { duplicatesSection } from '../answer/duplicates.ts';
 import type { FullAnswer } from '../answer/index.ts';
 import type { Section } from '../content.ts';
 import { budgetsSection } from '../sections/budgets.ts';
@@ -50,14 +49,7 @@ export function listDetails(stated: Plan, answer: FullAnswer, gate?: Gate): read
       alternativesSection(fixed, answer.comparison),
       conditionsSection(fixed, answer.key, answer.quotedLimits),
     ),
-    ...describe(
-      stated,
-      'reasons',
-      duplicatesSection(stated, answer),
-      delaysSection(stated),
-      thresholdsSection(stated),
-      rangesSection(stated),
-    ),
+    ...describe(stated, 'reasons', delaysSection(stated), thresholdsSection(stated), rangesSection(stated)),
     ...describe(
       fixed,
       'capacity',

@@ -34,11 +34,8 @@ function explainSize({ provisioning }: Plan): string | undefined {
     : undefined;
 }
 
-/**
- * The monthly bill, what it pays for, and the bill without deduplication.
- * @param isBrief leaves out the instances
- */
-export function describeTotal(plan: Plan, cost: CostEstimate, isBrief = false): string {
+/** The monthly bill, what it pays for, and the bill without deduplication. */
+function describeTotal(plan: Plan, cost: CostEstimate): string {
   const [bill, base] = [printCost(cost.totalMonthly, cost.isLowerBound), findBaseBill(plan)];
   if (sharesCache(plan)) {
     const stated = findStatedNode(plan.profile);
@@ -46,7 +43,7 @@ export function describeTotal(plan: Plan, cost: CostEstimate, isBrief = false): 
   }
   const isJoined = cost.lines.some(({ component, monthly }) => component === 'effectSurcharge' && monthly);
   const place = cost.instance ? `for ${nameNodes(plan, cost.instance.name)}` : `on ${nameService(cost)}`;
-  const opening = `The bill is ${bill} a month${isBrief && cost.instance ? '' : ` ${place}`}${isJoined ? ', including your writes' : ''}`;
+  const opening = `The bill is ${bill} a month ${place}${isJoined ? ', including your writes' : ''}`;
   const part = publishesOnly(plan.profile) ? 'the outbox' : 'dedup';
   if (base === undefined) return `${opening}.`;
   if (base < 0.005) return `${opening}, all of it for ${part}.`;
@@ -55,14 +52,11 @@ export function describeTotal(plan: Plan, cost: CostEstimate, isBrief = false): 
     : `${opening}, and ${printCost(base)} without ${part}.`;
 }
 
-/**
- * Returns a sentence on the bill, followed by remarks. Empty if no cloud service is priced.
- * @param withBasis whether to name the price lists and their dates
- */
-export function describeBill(plan: Plan, withBasis = true): readonly string[] {
+/** Returns a sentence on the bill, followed by remarks. Empty if no cloud service is priced. */
+export function describeBill(plan: Plan): readonly string[] {
   const { cost } = plan;
   if (cost === undefined) return [];
-  const { sources, unpriced } = cost.parts;
+  const { unpriced } = cost.parts;
   const price = chooseHeadline(plan, cost);
   if (unpriced !== undefined && price === null) {
     const { reason, fix } = unpriced;
@@ -71,10 +65,12 @@ export function describeBill(plan: Plan, withBasis = true): readonly string[] {
     );
   }
   if (cost.lines.length === 0) return [`This design stores nothing in ${cost.serviceName}.`];
-  const basis = sources.map(({ owner, dates }) => omitUndefined([`${owner} prices`, dates]).join(', ')).join(' and ');
-  return [
-    describeTotal(plan, cost),
-    ...omitUndefined([cost.instance && explainSize(plan)]),
-    ...(basis === '' || !withBasis ? [] : [`Basis: ${cost.instance ? `${nameService(cost)}, ` : ''}${basis}.`]),
-  ];
+  return omitUndefined([describeTotal(plan, cost), cost.instance && explainSize(plan)]);
+}
+
+/** The price lists of the bill, with their dates. */
+export function describePriceLists({ cost }: Plan): string | undefined {
+  if (cost === undefined || cost.lines.length === 0 || cost.parts.sources.length === 0) return undefined;
+  const lists = cost.parts.sources.map(({ owner, dates }) => omitUndefined([`${owner} prices`, dates]).join(', '));
+  return `Basis: ${cost.instance ? `${nameService(cost)}, ` : ''}${lists.join(' and ')}.`;
 }

@@ -5,7 +5,9 @@ import {
   hasTable,
   keepsExpired,
   listOwnTables,
+  isPartitioned,
   listRivals,
+  needsEventTime,
   metricOf,
   nameChoice,
   type Plan,
@@ -54,7 +56,9 @@ export function describeExpired(plan: Plan, sized: readonly SizedTable[]): strin
  */
 export function compareEqualWindows(stated: Plan, comparison: DesignComparison): Text | undefined {
   const { toBuild, load } = comparison;
-  const inbox = listRivals(comparison).find(({ design }) => hasTable(design, 'keys'));
+  const inboxes = listRivals(comparison).filter(({ design }) => hasTable(design, 'keys'));
+  // Time partitions are no alternative until the profile says that a resend keeps its event time.
+  const inbox = inboxes.find((row) => !needsEventTime(row));
   const window = toBuild && hasDedupTable(toBuild.design) ? toBuild.reach.resends : Infinity;
   if (inbox === undefined || !(window < inbox.reach.resends) || !isOpen(stated.profile, 'horizons.replay'))
     return undefined;
@@ -64,7 +68,7 @@ export function compareEqualWindows(stated: Plan, comparison: DesignComparison):
   const [size, other] = (['size', load] as const).map((measure) => plainText(printExpense(outcome, measure)));
   const more = load === 'writes' ? '' : ` and ${other}${load === 'iops' ? ' IOPS' : ''}`;
   return [
-    `If no replay or redrive goes back more than ${printEstimate(window, 's')}, an inbox needs ${size}${more}: `,
+    `If no replay or redrive goes back more than ${printEstimate(window, 's')}, ${isPartitioned(outcome) ? 'a partitioned inbox' : 'an inbox table'} needs ${size}${more}: `,
     { code: writeValues(values) },
   ];
 }

@@ -210,7 +210,8 @@ systems:
         designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
         unless: [practices.progress]
         fact: commit-past-failure
-        text: Commit offsets only for finished records (enable.auto.commit=false)
+        setting: enable.auto.commit=false
+        text: The consumer sets enable.auto.commit=false and commits no offset past an unfinished record
         because: auto-commit can skip and lose a failed or buffered one
       - &no-auto-commit
         id: no-auto-commit
@@ -287,13 +288,6 @@ systems:
     traits: [kafka-protocol]
     family: kafka
     settingNames: *java-names
-    requires:
-      - id: rewind-after-abort
-        role: effect
-        designs: [broker-transactions]
-        fact: abort-does-not-rewind
-        text: Seek to the committed offsets after an abort
-        because: the next commit would otherwise skip the aborted records
     facts:
       - official kafka:
           implies-idempotence: A producer with a transactional.id is idempotent as well; the id has no default.
@@ -899,8 +893,8 @@ systems:
     traits: [kafka-protocol]
     requires:
       - <<: *commit-finished-records
-        text: Commit offsets only for finished records
-        because: an automatic commit can skip and lose a failed one
+        text: Turn off automatic commits
+        because: they can skip and lose a failed record
       - id: safe-reads
         role: source
         fact: unsafe-reads

@@ -128,7 +128,7 @@ systems:
         role: producer
         fact: partial-send
         text: >-
-          In the producer, resend the failed entries of SendMessageBatch, which returns HTTP 200 even if some messages
+          Resend the failed entries of SendMessageBatch, which returns HTTP 200 even if some messages
           were not stored
       - &several-receives
         id: batch-fills
@@ -240,9 +240,10 @@ systems:
         otherwise: messages are lost or reordered
       - &deduplication-id
         id: deduplication-id
+        owner: producer
         role: source
         fact: content-based
-        text: In the producer, set MessageDeduplicationId to the event's id
+        text: Set MessageDeduplicationId to the event's id
         because: content-based deduplication drops another event with the same body
       - *resend-failed-entries
       - &fifo-batch { <<: *several-receives, fact: receives-batches }
@@ -347,7 +348,7 @@ systems:
         role: producer
         fact: partial-send
         text: >-
-          In the producer, resend the failed entries of PublishBatch, which returns HTTP 200 even if some messages were
+          Resend the failed entries of PublishBatch, which returns HTTP 200 even if some messages were
           not published
     facts:
       - official awsApi:
@@ -423,7 +424,7 @@ systems:
         role: producer
         fact: partial-failure
         text: >-
-          In the producer, resend the failed records of PutRecords, which succeeds even if only part of its batch was
+          Resend the failed records of PutRecords, which succeeds even if only part of its batch was
           stored
     facts:
       - official awsApi:
@@ -559,7 +560,7 @@ systems:
         role: producer
         fact: partial-put
         text: >-
-          In the producer, resend the failed entries of PutEvents, which succeeds even if some events were not published
+          Resend the failed entries of PutEvents, which succeeds even if some events were not published
     facts:
       - official eventBridge:
           retry-policy: Delivery is retried with exponential backoff for 24 h, up to 185 attempts.

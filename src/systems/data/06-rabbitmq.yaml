@@ -51,6 +51,7 @@ systems:
             Turn autoAck off, and add a dead-letter exchange and queue; otherwise, a crash, a reject without requeue,
             or the delivery limit of {source.deliveries} loses the message
       - id: publisher-confirms
+        owner: producer
         fact: unconfirmed-publish
         text: Publish persistent messages to a durable queue, with publisher confirms
         otherwise: a broker restart silently loses messages

@@ -167,12 +167,14 @@ systems:
     traits: [answers-callers]
     requires:
       - id: return-first-response
+        owner: handler
         role: source
         designs: [keyed-inbox, unique-key, claim, provider-key]
         fact: stored-response
         text: While a request still runs, let its retry wait or return 409
         otherwise: the caller may try a new key
       - id: compare-request
+        owner: handler
         role: source
         designs: [keyed-inbox, unique-key, claim, provider-key]
         fact: status-codes

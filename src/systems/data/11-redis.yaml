@@ -30,13 +30,15 @@ systems:
     designs: [keyed-inbox, stored-position, natural-idempotence]
     requires:
       - id: replay-after-failover
+        owner: consumer
         role: effect
         designs: [keyed-inbox, natural-idempotence]
         fact: asynchronous-replication
-        condition: Replay recent messages after a Redis failover, which can lose writes
-        text: Replay recent messages after a Redis failover
+        onlyWhen: { path: source.kind, is: [log] }
+        text: After a Redis failover, rewind the consumer to before the last write that the replica had
         because: replication is asynchronous and loses acknowledged writes
       - id: same-hash-tag
+        owner: table
         role: effect
         designs: [stored-position]
         fact: script
@@ -44,6 +46,7 @@ systems:
         because: a script runs in one hash slot
       - &append-only-file
         id: append-only-file
+        owner: table
         role: effect
         designs: [natural-idempotence]
         setting: appendonly yes (or a replica, if hosted)

@@ -39,6 +39,7 @@ systems:
         text: Give the sink DeliveryGuarantee.EXACTLY_ONCE with checkpointing
         because: both are off by default, so a restart loses or repeats records
       - id: transaction-timeout
+        owner: handler
         unless: [producer.transactionTimeout]
         fact: safe-timeout
         text: >-

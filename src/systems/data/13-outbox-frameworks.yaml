@@ -206,6 +206,7 @@ systems:
     designs: [at-least-once, keyed-inbox]
     requires:
       - id: requeue-failures
+        owner: consumer
         role: effect
         designs: [keyed-inbox]
         fact: expiry

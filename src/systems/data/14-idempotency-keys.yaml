@@ -69,6 +69,7 @@ systems:
       designs: [at-least-once, keyed-inbox]
     requires:
       - id: second-event-id
+        owner: handler
         role: source
         designs: [keyed-inbox, unique-key, upsert-by-key, claim, provider-key]
         fact: object-id
@@ -76,6 +77,7 @@ systems:
           If an action must happen once per object, also make it unique by data.object.id and event type, because Stripe
           can send one change as two events with different ids
       - id: partition-by-created
+        owner: table
         role: source
         designs: [time-partitioned-inbox]
         fact: event-time

@@ -88,6 +88,7 @@ systems:
     requires:
       - &stable-partition-column
         id: stable-partition-column
+        owner: table
         role: effect
         designs: [unique-key, upsert-by-key]
         fact: arrival-partitions
@@ -125,6 +126,7 @@ systems:
       - *stable-partition-column
       - &binary-key
         id: binary-key
+        owner: table
         role: effect
         designs: [keyed-inbox, dedup-table, unique-key, claim]
         unless: [inbox.table.columns, library]
@@ -236,6 +238,7 @@ systems:
         text: Make the key the _id or give it a unique index, and pass the transaction's session to every operation
         otherwise: a retry repeats or loses the write
       - id: unique-filter
+        owner: table
         role: effect
         designs: [natural-idempotence]
         fact: concurrent-upserts

@@ -131,6 +131,7 @@ systems:
     requires:
       - *one-merge
       - id: keep-last-snapshot
+        owner: cleanup
         role: effect
         designs: [kept-by-the-sink]
         fact: flink-checkpoint
@@ -215,6 +216,7 @@ systems:
     upsert: Write each batch with the upsert operation, which replaces a row by its record key.
     requires:
       - id: record-key
+        owner: table
         role: effect
         designs: [natural-idempotence]
         fact: key-generation
@@ -320,6 +322,7 @@ systems:
         because: plain queries and such views count duplicates
       - &stable-sorting-key
         id: stable-sorting-key
+        owner: table
         role: effect
         designs: [natural-idempotence]
         fact: replaced-rows

@@ -100,6 +100,7 @@ systems:
     designs: [keyed-inbox, natural-idempotence]
     requires:
       - id: same-partition
+        owner: table
         role: effect
         designs: [keyed-inbox, unique-key]
         fact: one-transaction

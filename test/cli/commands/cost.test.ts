@@ -60,7 +60,7 @@ test('without a stated instance, plan, check and diff lead with the cost of the 
 test('a plan without --cost suggests the flag, and shows prices only for a clear saving', async () => {
   const { stdout } = await run('plan --preset payments-ledger --full');
   expect(stdout).toContain('--cost');
-  expect(stdout.replace(/^Saving .*\n(?: {13}.*\n)*/m, '')).not.toMatch(/\$|USD/);
+  expect(stdout.replace(/^Saving .*\n(?: {12}.*\n)*/m, '')).not.toMatch(/\$|USD/);
 });
 
 test('JSON has the vCPUs and IOPS of the chosen size', async () => {

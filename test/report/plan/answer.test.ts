@@ -49,7 +49,7 @@ const ofPresets = presets.map((preset) => `extends: ${preset}`);
 
 /** The text of a labelled line, or undefined if the summary has none. */
 function lineOf(yaml: string, label: string): string | undefined {
-  const match = new RegExp(`^${label} {2,}(.*(?:\\n {13}.*)*)`, 'm').exec(summary(ofYaml(yaml)));
+  const match = new RegExp(`^${label} {2,}(.*(?:\\n {12}.*)*)`, 'm').exec(summary(ofYaml(yaml)));
   return match === null ? undefined : unwrap(match[1] ?? '');
 }
 

@@ -3,7 +3,7 @@ import type { Plan } from '../../../src/model/index.ts';
 /** The printed lines at the width of the text, except those of "Saving", which is never cut. */
 export const countLines = (text: string): number =>
   text
-    .replace(/^Saving .*\n(?: {13}.*\n)*/m, '')
+    .replace(/^Saving .*\n(?: {12}.*\n)*/m, '')
     .trimEnd()
     .split('\n').length;
 

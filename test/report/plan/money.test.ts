@@ -96,7 +96,7 @@ describe('the question', () => {
     [busy, '--stable-event-time', ['yes', 'no']],
     [`${call} update`, '--redrive', ['none', 'never', '3d']],
   ])('of %s accepts each natural answer to %s, and does not ask again', async (line, flag, answers) => {
-    const readQuestion = (text: string) => /^Decide.*(?:\n {13}.*)*/m.exec(text)?.[0] ?? '';
+    const readQuestion = (text: string) => /^Decide.*(?:\n {12}.*)*/m.exec(text)?.[0] ?? '';
     expect(readQuestion(await print(line))).toContain(flag);
     for (const answer of answers) {
       const { code, stdout } = await run(line, flag, answer);

@@ -1,4 +1,4 @@
-// Writes the templates of a summary on how long dedup keys are kept.
+// Says which delay sets the dedup window. The texts are templates.
 import {
   type AssumedDelay,
   describeKeyPeriods,
@@ -13,13 +13,14 @@ import {
   missesOnlyTimeouts,
   nameBriefly,
   knowsOnlyTimeout,
+  isQueue,
+  lacksDeadLetters,
   lacksKeyRetention,
   reliesOnWindow,
   replaysWithoutEnd,
   usesWindow,
   type Design,
   type Plan,
-  writesAfterCall,
 } from '../../model/index.ts';
 import {
   findOwningLibrary,
@@ -34,10 +35,19 @@ import {
 } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { amountOf } from '../content.ts';
-import { hasRedrives } from './delay-limit.ts';
 
-/** Templates: how long a design keeps its rows, if it has any, and then the limits that follow from that. */
-type Retention = readonly (string | undefined)[];
+/** How long keys are kept, and why. */
+export interface WindowReason {
+  readonly seconds: number;
+  /** What follows the duration in a sentence, such as `, which covers a manual replay`. */
+  readonly clause: string;
+  /** The same as a sentence of its own, for a headline whose condition has another duration. */
+  readonly sentence: string;
+  /** The input of the delay that sets the window. */
+  readonly input?: string | undefined;
+}
+
+export const hasRedrives = ({ profile }: Plan): boolean => isQueue(profile) && !lacksDeadLetters(profile);
 
 /** How a dedup window compares with the longest duplicate delay. */
 interface Coverage {
@@ -80,57 +90,28 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
   };
 }
 
-/** The clause on the longest delay that ends a sentence on the window. `link` introduces it if the two are equal. */
-function appendCoverage(coverage: Coverage | undefined, link: 'because' | 'and'): string {
+/** The clause on the longest delay that ends a sentence on the window. */
+function appendCoverage(coverage: Coverage | undefined): string {
   if (coverage === undefined) return '';
   const { fit, delay } = coverage;
-  return { short: `, but ${delay}`, exact: `, ${link} ${delay} can come that late`, ample: `, which covers ${delay}` }[
-    fit
-  ];
+  return { short: `, but ${delay}`, exact: `, the longest delay of ${delay}`, ample: `, which covers ${delay}` }[fit];
 }
 
 /** The reason for a window that no delay explains. */
 function describeOrigin({ profile, corrected }: Plan): string {
   const input = 'inbox.window';
   if (corrected?.changes.some((each) => each.input === input)) return '';
-  if (hasTrait(profile, 'source', 'answers-callers')) return ', the limit that you promise to callers (--window)';
-  if (isOmitted(profile.inputs.get(input))) return ', by default';
-  if (isStated(profile, input)) return isFromPreset(profile, input) ? ', as in the preset' : ', as you asked';
+  if (hasTrait(profile, 'source', 'answers-callers')) return ', the limit that you promise to callers';
+  if (isOmitted(profile.inputs.get(input))) return ', the default window';
+  if (isStated(profile, input)) return isFromPreset(profile, input) ? ", the preset's window" : ', your window';
   return isOpen(profile, input)
-    ? ', as a margin for late duplicates'
+    ? ', a margin for late duplicates'
     : `, the default of ${findOwningLibrary(profile)?.name ?? 'this system'}`;
 }
 
-/** Explains why a stated redrive delay is safe with a dedup table, even if it is far longer than the window. */
-export const describeRedrive = ({ dedupTableWindow, profile }: Plan, design: Design): string | undefined =>
-  hasDedupTable(design) &&
-  isUserEntered(profile.inputs.get('horizons.deadLetter')) &&
-  dedupTableWindow?.delays.some(({ removedBy }) => removedBy === 'dead-letters')
-    ? 'A dead letter keeps its key until it is redriven.'
-    : undefined;
-
-const keepResults = ({ profile }: Plan): string =>
-  `Keep results for {window.effective}${writesAfterCall(profile) ? ': a later duplicate repeats the write' : ', so that a duplicate needs no call'}.`;
-
-/**
- * Describes how long the provider of an external API retains idempotency keys. That period decides whether a repeated
- * call runs twice, however long the consumer keeps the results of its calls.
- */
-function describeProviderWindow(plan: Plan, design: Design, window: number): Retention {
-  const results = hasTable(design, 'call-results') ? keepResults(plan) : undefined;
-  const coverage = findCoverage(plan, window);
-  const isCovered = writesAfterCall(plan.profile) && (amountOf(plan, 'window.effective')?.value ?? 0) <= window;
-  const later =
-    coverage?.fit === 'short'
-      ? results && 'A call that a crash interrupted has no stored result, so it can then run twice.'
-      : isCovered || design.guarantee?.(plan.profile) === 'reconciled'
-        ? undefined
-        : 'Before you retry or redrive an older call, look it up at the provider.';
-  return [results, `The provider retains a key for {keys.window}${appendCoverage(coverage, 'and')}.`, later];
-}
-
 /** For a provider whose key retention is not stated, says how long it must be: as long as the longest delay. */
-function describeUnknownRetention(plan: Plan): string {
+export function describeUnknownRetention(plan: Plan, design: Design): string | undefined {
+  if (!hasTable(design, 'call-results') || !lacksKeyRetention(plan.profile)) return undefined;
   const isKnown =
     plan.figures.has('window.required') && !knowsOnlyTimeout(plan.profile, (id) => plan.figures.get<string>(id)?.value);
   const needed = isKnown ? 'for {window.advised}' : 'until your last retry or redrive';
@@ -142,7 +123,7 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
   if (id === 'redelivery') return 'which covers retries for {horizon.redelivery} and leaves a week for a redrive';
   if (seconds < window) return `which covers ${findDelay(id)?.label} up to {${metric}} late`;
   if (id === 'replay')
-    return `because a replay can go back by the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention} plus the life of a log segment`;
+    return `the furthest that a replay can go back, because records can outlive the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention}`;
   const kept = inputNumber(profile, 'deadLetter.longestRetention');
   const before =
     inputNumber(profile, 'deadLetter.before') > 0
@@ -153,23 +134,15 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
     : 'the longest that a dead letter can be kept';
 }
 
-const operatorLimits: Readonly<Record<AssumedDelay['id'], string>> = {
-  replay:
-    'Replay by time, at most {window.effective} back, because a log segment can keep records for {assumed.replay}.',
-  deadLetter:
-    'A dead letter can be {assumed.deadLetter} old: check by hand before you redrive one past {window.effective}.',
-  redelivery: 'Before you redrive an older message, check that it was not applied.',
-};
-
 /** Says where a window comes from. One that the user entered is also compared with the longest delay. */
 function explainWindow(stated: Plan, coverage: Coverage | undefined): string {
   const origin = describeOrigin(stated);
   return isUserEntered(stated.profile.inputs.get('inbox.window')) && origin !== ''
-    ? origin + (coverage?.least === undefined ? appendCoverage(coverage, 'and') : `; the least is ${coverage.least}`)
-    : appendCoverage(coverage, 'because') || origin;
+    ? origin + (coverage?.least === undefined ? appendCoverage(coverage) : `; the least window is ${coverage.least}`)
+    : appendCoverage(coverage) || origin;
 }
 
-/** The sentence on a window that the known delays explain, or that is a guess. */
+/** The clause on a window that the known delays explain, or that is a guess. */
 function describeKnownDelays(stated: Plan, fixed: Plan, window: number): string {
   const requested = amountOf(fixed, 'window.requested');
   const coverage = findCoverage(fixed, window);
@@ -177,60 +150,60 @@ function describeKnownDelays(stated: Plan, fixed: Plan, window: number): string 
   // Delays of less than a day do not explain a guessed window of days, so none of them is given as the reason.
   if (isGuess && fixed.horizons.every(({ seconds, proviso }) => seconds < SECONDS.day && proviso === undefined))
     return isOpen(fixed.profile, 'horizons.deadLetter') && hasRedrives(fixed)
-      ? 'Keep ids for {window.effective}, a guess that leaves time to redrive failed messages.'
-      : 'Keep ids for {window.effective}, a guess that leaves a margin for late duplicates.';
+      ? ', a guess that leaves time to redrive failed messages'
+      : ', a guess that leaves a margin for late duplicates';
   const longest = findLongest(fixed.horizons);
   if (isGuess && longest && longest.seconds < window && longest.proviso === undefined)
-    return `Keep ids for {window.effective}, a guess that covers ${longest.label} up to {${longest.figure}} late.`;
+    return `, a guess that covers ${longest.label} up to {${longest.figure}} late`;
   return requested === undefined || requested.value === window
-    ? `Keep ids for {window.effective}${explainWindow(stated, coverage)}.`
-    : `Ids last {window.effective} instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage, 'and')}.`;
+    ? explainWindow(stated, coverage)
+    : ` instead of {window.requested} (${fixed.window?.label ?? 'a limit'})${appendCoverage(coverage)}`;
 }
 
-/**
- * Says how long keys are kept and why. If the source can still have messages whose keys have expired, it also tells
- * operators how far back they may go.
- */
-function describeWindow(stated: Plan, fixed: Plan, window: number): Retention {
-  const known = describeKnownDelays(stated, fixed, window);
-  if (replaysWithoutEnd(fixed.profile))
-    return [known, 'Replay by time, at most {window.effective} back, because the log deletes nothing.'];
-  const assumed = findAssumedDelay((id) => fixed.figures.get(id)?.value);
+/** The clause on the window of an inbox, and the delay that it names. */
+function explainInbox(stated: Plan, fixed: Plan, window: number): readonly [clause: string, delay: string | undefined] {
+  const assumed = replaysWithoutEnd(fixed.profile) ? undefined : findAssumedDelay((id) => fixed.figures.get(id)?.value);
   const longest = findLongest(fixed.horizons);
-  if (assumed === undefined || longest === undefined || longest.seconds > window) return [known];
-  // Another sentence would drop a proviso, or the limit that shortens the window.
-  const isPlain = longest.proviso === undefined && amountOf(fixed, 'window.requested')?.value === window;
-  if (assumed.seconds > window) {
-    const opening =
-      isPlain && longest.id === assumed.id && longest.seconds === window
-        ? `Keep ids for {window.effective}${describeOrigin(stated)}.`
-        : known;
-    return [opening, operatorLimits[assumed.id]];
-  }
-  return isPlain && longest.seconds <= assumed.seconds
-    ? [
-        `Keep ids for {window.effective}, ${isUserEntered(stated.profile.inputs.get('inbox.window')) && fixed === stated ? 'as you asked, ' : ''}${explainAssumed(fixed, assumed, window)}.`,
-      ]
-    : [known];
+  const known = [
+    describeKnownDelays(stated, fixed, window),
+    hasGuessedWindow(fixed) ? undefined : longest?.id,
+  ] as const;
+  if (assumed === undefined || longest === undefined || longest.seconds > window) return known;
+  // Another clause would drop a proviso, or the limit that shortens the window.
+  if (longest.proviso !== undefined || amountOf(fixed, 'window.requested')?.value !== window) return known;
+  if (assumed.seconds > window)
+    return longest.id === assumed.id && longest.seconds === window ? [describeOrigin(stated), assumed.id] : known;
+  return longest.seconds <= assumed.seconds ? [`, ${explainAssumed(fixed, assumed, window)}`, assumed.id] : known;
 }
 
-/** How long a design keeps its keys, and why. Empty if it keeps none. */
-export function describeRetention(stated: Plan, fixed: Plan, design: Design): Retention {
-  if (
-    findKeyTable(design) &&
-    fixed.figures.get(hasDedupTable(design) ? 'narrowCheck.window' : 'window.effective')?.grows
-  )
-    return ['As stated, ids are kept forever.'];
-  if (hasDedupTable(design))
-    return fixed.figures.has('narrowCheck.window') ? ['Keep ids for {narrowCheck.window}.'] : [];
-  const provider = amountOf(fixed, 'keys.window');
-  if (provider !== undefined && reliesOnWindow(design, 'keys.window'))
-    return describeProviderWindow(fixed, design, provider.value);
-  const window = amountOf(fixed, 'window.effective');
-  if (window === undefined || !usesWindow(design)) return [];
-  if (hasTable(design, 'call-results'))
-    return [keepResults(fixed), lacksKeyRetention(fixed.profile) ? describeUnknownRetention(fixed) : undefined];
-  return describeWindow(stated, fixed, window.value);
+/** Without a resend delay, the window of a dedup table follows from retries and outages. */
+function explainDedupTable({ profile, figures }: Plan): WindowReason | undefined {
+  const [window, required, relay] = ['window', 'required', 'relayDelay'].map(
+    (name) => figures.get(`narrowCheck.${name}`)?.value,
+  );
+  const hasResends = ['upstreamDelay', 'assumedDelay'].some((name) => inputNumber(profile, `narrowCheck.${name}`) > 0);
+  if (window === undefined || hasResends || !isOpen(profile, 'inbox.shortWindow.length')) return undefined;
+  const clause = `, which covers ${relay === required ? 'a relay outage' : 'retries and outages'} of {narrowCheck.required}`;
+  return { seconds: window, clause, sentence: `Ids are kept for {narrowCheck.window}${clause}.` };
+}
+
+/** Undefined if the design keeps no keys, or keeps them forever. */
+export function explainRetention(stated: Plan, fixed: Plan, design: Design): WindowReason | undefined {
+  const window = fixed.figures.get(hasDedupTable(design) ? 'narrowCheck.window' : 'window.effective');
+  if (findKeyTable(design) && window?.grows) return undefined;
+  if (hasDedupTable(design)) return explainDedupTable(fixed);
+  // The provider's retention decides whether a repeated call runs twice, however long the consumer keeps results.
+  const provider = reliesOnWindow(design, 'keys.window') ? fixed.figures.get('keys.window')?.value : undefined;
+  if (provider !== undefined)
+    return {
+      seconds: provider,
+      clause: ', for which the provider retains a key',
+      sentence: `The provider retains a key for {keys.window}${appendCoverage(findCoverage(fixed, provider))}.`,
+    };
+  if (window === undefined || !usesWindow(design) || hasTable(design, 'call-results')) return undefined;
+  const [clause, delay] = explainInbox(stated, fixed, window.value);
+  const sentence = `Ids are kept for {window.effective}${clause}.`;
+  return { seconds: window.value, clause, sentence, input: delay && findDelay(delay)?.input };
 }
 
 /** A template with the delays that the user stated and that a safe plan covers, other than the reason for its window. */

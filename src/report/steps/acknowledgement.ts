@@ -1,7 +1,10 @@
-// The instruction on when a consumer tells its source that a message is done.
+// The steps of the code that receives messages, and tells their source which are done.
 import {
   acknowledgesFirst,
   type Design,
+  findOffsetsObjection,
+  lacksDeadLetters,
+  scriptsOffsets,
   hasSeparateKeys,
   hasTable,
   isQueue,
@@ -12,6 +15,7 @@ import {
   tracksProgress,
 } from '../../model/index.ts';
 import { findNativeSetting, flag, hasTrait, isFromSystem, isFunction, quantity } from '../../model/inputs.ts';
+import { type Step, type Template, writeStep } from './step.ts';
 
 /** In seconds. A longer timeout is not mentioned, because few handlers take that long. */
 const shortTimeout = 300;
@@ -53,10 +57,21 @@ function describeMoment({ profile }: Plan, design: Design, subject: string): str
   return isTransactional ? `${subject} is committed or skipped` : `the ${nameEffect(profile)} has succeeded`;
 }
 
+/** A log keeps one position for each partition, so a commit also covers every earlier record. */
 function describeLogProgress({ profile }: Plan): string {
   if (isFunction(profile)) return 'Report success only for finished records, and throw for a failed one.';
-  const action = hasTrait(profile, 'source', 'shard-sequences') ? 'Checkpoint only' : 'Commit offsets only for';
-  return `${action} finished records, and retry a failed one.`;
+  const action = hasTrait(profile, 'source', 'shard-sequences') ? 'checkpoint' : 'commit an offset';
+  return `Never ${action} past an unfinished record: retry it, or dead-letter it if it keeps failing.`;
+}
+
+function describeSeek({ profile }: Plan, design: Design): readonly string[] {
+  const failure = scriptsOffsets(profile, design) ? ', a failed script, a failover or a restore' : ' or a rollback';
+  return [
+    findOffsetsObjection(profile)
+      ? 'Skip each record up to the stored offset.'
+      : `After an assignment${failure}, seek to the record after the stored offset.`,
+    'Dead-letter one that keeps failing.',
+  ];
 }
 
 /** Whether the user's code tells the source which messages are done, and the design leaves the moment open. */
@@ -67,11 +82,8 @@ const acknowledges = ({ profile }: Plan, design: Design): boolean =>
   !hasTrait(profile, 'effect', 'own-consumer') &&
   !isReadByEngine(profile);
 
-/**
- * Templates on the moment to acknowledge a message, and on the time that the source allows for that.
- * @param isSaid whether a requirement of the source already says which offsets to commit
- */
-export function describeAcknowledgement(plan: Plan, design: Design, isSaid: boolean): readonly string[] {
+/** Templates on the moment to acknowledge a message, and on the time that the source allows for that. */
+function describeAcknowledgement(plan: Plan, design: Design): readonly string[] {
   const { profile } = plan;
   const timeout = findTimeout(plan);
   const limit = timeout?.isRenewed
@@ -84,12 +96,26 @@ export function describeAcknowledgement(plan: Plan, design: Design, isSaid: bool
     return [
       `Respond with success only once ${describeMoment(plan, design, 'the message')}${(quantity(profile, 'source.lease') ?? Infinity) <= shortTimeout ? ', and within {source.lease}' : ''}.`,
     ];
-  if (!isQueue(profile)) return isSaid ? limit : [describeLogProgress(plan), ...limit];
+  if (!isQueue(profile)) return [describeLogProgress(plan), ...limit];
   const moment = describeMoment(plan, design, 'it');
-  const action = hasTrait(profile, 'source', 'lambda-queue')
-    ? 'Delete a message from the queue'
-    : 'Acknowledge a message';
+  const action = hasTrait(profile, 'source', 'lambda-queue') ? 'Delete a message' : 'Acknowledge a message';
   return timeout?.isRenewed === false
     ? [`${action} only once ${moment}, and within ${timeout.words}.`]
     : [`${action} only once ${moment}.`, ...limit];
+}
+
+/** What to do with a failed message on a queue. A sender that pushes decides that itself. */
+function describeFailure(plan: Plan, design: Design): Template {
+  const { profile } = plan;
+  const isOwn = isQueue(profile) && flag(profile, 'source.pushes') !== true && acknowledges(plan, design);
+  if (!isOwn || design.acknowledgesFirst) return undefined;
+  return `Retry a failed one, and ${lacksDeadLetters(profile) ? 'store it for review' : 'dead-letter it'} if it keeps failing.`;
+}
+
+export function listConsumerSteps(plan: Plan, design: Design): readonly Step[] {
+  const seeks = hasTable(design, 'offsets') && plan.profile.library === undefined;
+  return [
+    ...writeStep(plan, 'consumer', ...(seeks ? describeSeek(plan, design) : [])),
+    ...writeStep(plan, 'consumer', ...describeAcknowledgement(plan, design), describeFailure(plan, design)),
+  ];
 }
