@@ -1,7 +1,9 @@
 // Reads from a plan what its reports compute when they need it.
 import { makesInfeasible } from '../../src/model/capacity/check.ts';
 import { listShortfalls } from '../../src/model/capacity/feasibility.ts';
-import { contextOf, designOf, listInstructions, listTables, type Plan } from '../../src/model/index.ts';
+import { designOf, listTables, type Plan } from '../../src/model/index.ts';
+import { plainText } from '../../src/report/content.ts';
+import { listSteps } from '../../src/report/steps/index.ts';
 
 export const firstFix = ({ findings }: Plan) => findings.find(({ fix }) => fix !== undefined)?.fix;
 
@@ -9,8 +11,11 @@ export const canRun = ({ review }: Plan) => review?.verdict !== 'impossible';
 
 export const tablesOf = ({ profile, selected }: Plan) => listTables(profile, designOf(selected));
 
-export const readInstructions = ({ profile, recommendation }: Plan) =>
-  listInstructions(contextOf(profile), designOf(recommendation)).join(' ');
+/** The steps of the recommended design. */
+export const readInstructions = (plan: Plan) =>
+  listSteps(plan, designOf(plan.recommendation))
+    .map(({ text }) => plainText(text))
+    .join(' ');
 
 /** The conditions of the recommended design. */
 export const conditionsOf = ({ designs }: Plan) => designs[0]?.conditions ?? [];

@@ -23,25 +23,26 @@ const stripTags = ({ text }: Html): string => text.replaceAll(/<[^>]*>/g, '').re
 
 const drawTimeline = (planned: Plan): string => stripTags(renderTimeline(planned, answerOf(planned)));
 
-it.each(presetNames())('the card of %s has every sentence of the answer, the savings last, without flags', (preset) => {
+it.each(presetNames())('the card of %s has every sentence of the answer, in its order, without flags', (preset) => {
   const planned = planPreset(preset);
   const answer = answerOf(planned);
   const { text } = renderCard(planned, answer);
   const card = stripTags({ text: text.replaceAll(/<a [^>]*data-field="([^"]*)".*?<\/a>/g, '$1') });
-  const labels = answer.parts.flatMap((part) => (part.kind === 'line' ? part.label : []));
+  const labels = answer.parts.flatMap((part) => {
+    if (part.kind === 'steps') return [...new Set(part.steps.map(({ owner }) => owner))];
+    return part.kind === 'line' ? part.label.toLowerCase() : [];
+  });
   expect(card).not.toContain('--');
-  expect([...text.matchAll(/<dl class="line"> <dt>(.*?)</g)].map(([, label]) => label)).toEqual([
-    ...labels.filter((label) => label !== 'Saving'),
-    ...labels.filter((label) => label === 'Saving'),
-  ]);
+  expect([...text.matchAll(/<dl class="line"> <dt>(.*?)</g)].map(([, label]) => label?.toLowerCase())).toEqual(labels);
   for (const sentence of answer.parts.flatMap((part) => {
     if (part.kind === 'table') return [];
+    if (part.kind === 'steps') return part.steps.map((step) => step.text);
     return part.kind === 'line'
       ? part.offer
         ? [part.offer.text]
         : part.sentences
       : // The heading of the card has the name of the design.
-        [part.withoutName ?? part.sentences[0] ?? '', ...part.sentences.slice(1), ...(part.steps ?? [])];
+        (part.untitled ?? part.sentences);
   })) {
     const words = plainText(sentence)
       .replaceAll(/(?<=--[\w-]+ \S+) (?=--)/g, ', ')
@@ -61,7 +62,7 @@ it('the card opens with a warning and its fix', () => {
 it('a number that the fix changes does not open the formula of the stated plan', () => {
   const planned = planPreset('payments-ledger', { design: 'inbox-table', 'inbox.window': '1 d' });
   const { text } = renderCard(planned, answerOf(planned));
-  expect(text).toMatch(/Keep ids for 9 d/);
+  expect(text).toMatch(/Delete ids in batches, after 9 d/);
   expect(text).toMatch(/window of <button[^>]*>1 d</);
 });
 
@@ -111,7 +112,7 @@ it('the headline figures include the fix, and are labelled accordingly', () => {
   const planned = planPreset('payments-ledger', { design: 'inbox-table', 'inbox.window': '1 d' });
   // 2,000 msg/s × 9 d × 120 B
   expect(stripTags(renderCard(planned, answerOf(planned)))).toMatch(
-    /Inbox table Your design, with the fix.*Window 9 d.*Size 187 GB.*Duplicates 186,400 per day.*Failure/,
+    /Inbox table Your design, with the fix.*Duplicates 186,400 per day.*Size 187 GB.*Window 9 d.*Failure/,
   );
 });
 

@@ -130,6 +130,6 @@ test.each(['--design claim', '--window 7d'])(
     const { stdout } = await run(
       `plan --source sqs --database s3 --store dynamodb --throughput 10/s --cost aws ${flags}`,
     );
-    expect(stdout).toMatch(/→ upsert by key +– +– +– +unknown/);
+    expect(stdout).toMatch(/→ upsert by key(?: +–)+ +unknown/);
   },
 );

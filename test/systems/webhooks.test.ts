@@ -98,5 +98,5 @@ test.each([
   ['inbox-table', false],
 ])("the SQL of Stripe's %s names the field with the event time: %s", (design, isNamed) => {
   const sql = renderDdl(planFor('stripe', { 'effect.system': 'postgres', design }), 'postgres');
-  expect(sql.includes("Take the event time from the event's created field")).toBe(isNamed);
+  expect(sql.replaceAll('\n-- ', ' ').includes("Take the event time from the event's created field")).toBe(isNamed);
 });

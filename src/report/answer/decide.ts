@@ -121,7 +121,7 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
       return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
     const price = outcome.figures.size ? `, which ${describeExpense(asked, 'size')}` : '';
     const results = findLaterCall(toBuild.plan.profile) ? '' : ` and store each result${price}`;
-    return `Does the provider accept an idempotency key? If it keeps one for ${period}, a repeated call has no effect. Then send it${results}`;
+    return `Does the provider accept an idempotency key? If it keeps one for ${period}, it runs each call only once. Then send it${results}`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no other table",
   'state-store': ({ values, outcome }) => {

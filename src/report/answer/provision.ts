@@ -215,7 +215,7 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
     ),
     ...toFacts('summary', spare),
     ...toFacts('summary', units),
-    ...toFacts(units ? 'full' : 'summary', store && [units ? 'The added writes take ' : 'At peak: ', store].flat()),
+    ...toFacts('summary', store && [units ? 'The added writes take ' : 'At peak: ', store].flat()),
     ...toFacts('summary', server || store ? undefined : describeUnchecked(plan), limit),
     ...describeBacklog(plan, selected),
     ...toFacts('full', wal && space.length > 0 ? ['The outbox writes ', wal, ' of WAL.'] : undefined),

@@ -94,16 +94,14 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
   ].filter((gain) => gain !== false);
 }
 
-/** Whether stored offsets keep ids for less time than an inbox. */
-const keepsLess = (toBuild: ComparedDesign, inbox: ComparedDesign): boolean =>
-  hasTable(toBuild.design, 'offsets') && hasTable(inbox.design, 'keys') && toBuild.reach.resends < inbox.reach.resends;
-
-/** Says that the saving comes from keeping ids for less time than an inbox does, and why that is enough. */
+/** Says that stored offsets are smaller than an inbox because they keep ids for less time, and why that is enough. */
 function describeShorterWindow(toBuild: ComparedDesign, inbox: ComparedDesign | undefined): string | undefined {
-  if (inbox === undefined || !keepsLess(toBuild, inbox) || !Number.isFinite(inbox.reach.resends)) return undefined;
-  if (!hasDedupTable(toBuild.design)) return 'It keeps no ids, because offsets catch every replay.';
-  const [own, other] = [toBuild, inbox].map(({ reach }) => printEstimate(reach.resends, 's'));
-  return `It keeps ids for ${own} instead of ${other}, because offsets catch older replays.`;
+  if (inbox === undefined || !hasTable(toBuild.design, 'offsets') || !needsLess(toBuild, inbox, 'size')) return undefined;
+  if (!hasDedupTable(toBuild.design)) return 'It is smaller because it keeps no ids: offsets catch every replay.';
+  const [own, other] = [toBuild.reach.resends, inbox.reach.resends];
+  return own < other && other < Infinity
+    ? `It is smaller because it keeps ids for ${printEstimate(own, 's')} instead of ${printEstimate(other, 's')}: offsets catch older replays.`
+    : undefined;
 }
 
 /** The trade between the design to build and its rival, in numbers. */
@@ -122,7 +120,7 @@ function describeTrade(toBuild: ComparedDesign, rival: ComparedDesign, load: Loa
     ...(isSimpler(rival.design, toBuild.design) ? ['more code'] : []),
   ];
   const trade = `${joinWords(gains)}${prices.length === 0 ? '' : `, but takes ${joinWords(prices)}`}`;
-  return `Compared with ${name}, ${keepsLess(toBuild, rival) ? 'that' : 'it'} ${trade}.`;
+  return `Compared with ${name}, it ${trade}.`;
 }
 
 /** For a rival that saves too little for a row of the table. */
@@ -256,9 +254,8 @@ export function listReasons(
     stated.verdict.safe && design.key === stated.selected.key ? describeCovered(fixed, design) : undefined;
   const fill = (template: string | undefined): Text | undefined => template && templateText(template, fixed);
   return [
-    ...toFacts('summary', toBuild && describeShorterWindow(toBuild, inbox)),
     ...weighed,
-    ...toFacts('summary', describeShortWindow(stated, comparison)),
+    ...toFacts('summary', toBuild && describeShorterWindow(toBuild, inbox), describeShortWindow(stated, comparison)),
     ...toFacts(isDetail ? 'full' : 'summary', fill(ofDesign)),
     ...toFacts('summary', fill(shards?.reason), rate && describeRate(rate), fill(idle), fill(covered)),
   ];

@@ -70,7 +70,7 @@ function describeSeek({ profile }: Plan, design: Design): readonly string[] {
     findOffsetsObjection(profile)
       ? 'Skip each record up to the stored offset.'
       : `After an assignment${failure}, seek to the record after the stored offset.`,
-    'Dead-letter one that keeps failing.',
+    'Dead-letter a record that keeps failing.',
   ];
 }
 

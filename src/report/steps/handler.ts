@@ -96,7 +96,7 @@ function listClaimSteps(plan: Plan, second: readonly Step[]): readonly Step[] {
   const write = (...sentences: readonly Template[]): readonly Step[] => writeStep(plan, 'handler', ...sentences);
   return [
     ...write(
-      `Before the ${effect}, claim the id atomically with a random token, or take over an expired claim.`,
+      `Before the ${effect}, claim the id in ${storeName(profile)} atomically, with a random token, or take over an expired claim.`,
       "Skip a completed event. Finish within the claim's {claim.expiry}.",
       effect === 'publish' ? 'Put the id in the output, so that its consumers can deduplicate.' : undefined,
     ),
@@ -104,7 +104,7 @@ function listClaimSteps(plan: Plan, second: readonly Step[]): readonly Step[] {
     // A write after the call completes the claim.
     ...(writesAfterCall(profile) ? [] : write(`After the ${effect}, complete the claim if it still has your token.`)),
     ...write(`Release the claim only if the ${effect} has certainly failed, and so not after a timeout.`),
-    ...writeStep(plan, 'consumer', 'If another worker holds the claim, wait until it expires.', wait),
+    ...writeStep(plan, 'consumer', 'If another worker holds the claim, retry only after it expires.', wait),
   ];
 }
 

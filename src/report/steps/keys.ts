@@ -27,6 +27,8 @@ const needsKey = ({ profile }: Plan, design: Design): boolean =>
   design.conditions(contextOf(profile)).some(({ id, input }) => input === 'practices.key' || id === 'effect-has-a-key');
 
 function describeResend({ profile }: Plan, design: Design): Template {
+  // A sender that pushes is somebody else's code.
+  if (flag(profile, 'source.pushes') === true) return undefined;
   const hasTime = dropsKeyPartitions(profile, design);
   if (!adviseKey(profile).isUnknown) return hasTime ? "Keep the event's time in a resend." : undefined;
   return `Keep an event's unique id${hasTime ? ' and its time' : ''} in a resend.`;

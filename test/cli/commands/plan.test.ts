@@ -132,7 +132,7 @@ test('writes through a link, which stays a link', async () => {
   symlinkSync('real.txt', join(cwd, 'link.txt'));
   await runInMemory([...preset, '--output', 'link.txt'], { cwd });
   expect(lstatSync(join(cwd, 'link.txt')).isSymbolicLink()).toBe(true);
-  expect(readFileSync(join(cwd, 'real.txt'), 'utf8')).toContain('Update the offset');
+  expect(readFileSync(join(cwd, 'real.txt'), 'utf8')).toContain('update the offset');
 });
 
 test('--output - is standard output', async () => {

@@ -23,5 +23,5 @@ test('designs are compared by their IOPS over all shards', () => {
   // Each shard of the partitioned inbox needs more than one of the plain inbox, but it has half as many.
   expect(text).toMatch(/inbox table .+ 4×82,000 .+ partitioned inbox .+ 2×85,000/);
   // 4 × 82,000 − 2 × 85,000, to two digits.
-  expect(text).toMatch(/Why Compared with the partitioned inbox, [^.]+, for 160,000 more IOPS\./);
+  expect(text).toMatch(/Why Compared with the partitioned inbox, [^.]+, but takes 160,000 more IOPS\./);
 });

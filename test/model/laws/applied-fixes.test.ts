@@ -48,7 +48,7 @@ test('a window that an assumed retry schedule outlasts is lengthened along with 
   const text = await run('--source webhook --store memory --effect email --throughput 2/s --window 5min');
   const { steps, rows } = readSummary(text);
   expect(text.replaceAll(/\s+/g, ' ')).toContain('Lengthen the window to 4 d');
-  expect(steps.join(' ')).toMatch(/in PostgreSQL.*Keep ids for 4 d/);
+  expect(steps.join(' ')).toMatch(/in PostgreSQL.*Delete ids in batches, after 4 d/);
   // 2 msg/s × 4 d
   expect(rows).toContainEqual(expect.stringMatching(/^→ claims +691,200 .*within 4 d/));
 });

@@ -117,7 +117,7 @@ test.each<[Given, RegExp]>([
   ],
   [
     { ...sqs, cost: 'aws' },
-    /Decide first Does a resend \(.*?\) keep the event's time\?.* \$704 a month instead of \$4,619: --stable-event-time /,
+    /Decide first Does a resend keep the event's time\?.* \$704 a month instead of \$4,619: --stable-event-time /,
   ],
   [
     { ...kafka, 'inbox.freeDisk': '10GB' },

@@ -28,7 +28,7 @@ const hasTick = (planned: Plan) =>
 const readSafeIf = (planned: Plan) =>
   answerOf(planned)
     .parts.flatMap((part) =>
-      part.kind !== 'table' && ['design', 'safe-if'].includes(part.topic) ? part.sentences.map(plainText) : [],
+      'sentences' in part && ['design', 'safe-if'].includes(part.topic) ? part.sentences.map(plainText) : [],
     )
     .join(' ');
 

@@ -60,7 +60,7 @@ it("treats a sender's limit for a manual resend as an assumption, and counts no 
 it('gives the limit of an unknown delay, until the delay is stated', async () => {
   const line = '--source rabbitmq --database stripe --throughput 1/s --set source.deliveries=5';
   expect(await run(line)).toMatch(
-    /✓ Recommended: [^.]*, if no duplicate arrives more than 1 d late, not even from a dead-letter redrive \(--redrive/,
+    /✓ Recommended: [^.]*, if every duplicate comes within 1 d, for which the provider retains a key \(--redrive/,
   );
   expect(await run(`${line} --set horizons.deadLetter=none`)).not.toContain('--redrive');
 });
@@ -87,7 +87,7 @@ describe('a stated window', () => {
   const offsets = `${kafka} --throughput 2000/s --design stored-offsets`;
 
   it('is that of the dedup table if --window is given for stored offsets', async () => {
-    expect(await run(`${offsets} --window 24h`)).toContain('Delete ids after 1 d plus any consumer lag.');
+    expect(await run(`${offsets} --window 24h`)).toContain('Delete ids in batches, after 1 d plus any consumer lag.');
     expect(await run(`${offsets} --window 24h`, 'ddl')).toContain('86400');
     expect(await run(`${offsets} --window 5min --set producer.upstreamHorizon=1h`)).toMatch(/^[^✓]*✗[^✓]*$/);
   });
@@ -104,7 +104,7 @@ describe('a stated window', () => {
         .at(-2);
     expect([`inbox table, your ${window}`, '→ offsets + dedup table'].map(readReplays)).toEqual([window, 'all']);
     expect(await run(`${line} --full`)).toContain(
-      `With your ${window}, an inbox misses older replays. Offsets catch every replay`,
+      `With your ${window}, an inbox misses older replays.`,
     );
   });
 
@@ -166,7 +166,7 @@ it.each([
 
 it('leaves a delay open if only the middle of its range is covered', async () => {
   expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..10d --samples 100`)).toContain(
-    'It is safe if no duplicate arrives more than 7 d late, not even from a dead-letter redrive',
+    'It is safe if every duplicate comes within 7 d, your window; the least window is',
   );
   expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d --samples 100`)).not.toContain('--redrive');
 });
@@ -178,7 +178,7 @@ it('leaves room for the drain in the limit of an outage', async () => {
 
 describe('an input of a design that is not built', () => {
   it.each([
-    [`${kafka} --throughput 10/s --effect absolute --key-size 200B`, '--key-size'],
+    [`--source sqs --database postgres --throughput 10/s --effect absolute --key-size 200B`, '--key-size'],
     ['--source sqs --database postgres --throughput 1/s --set inbox.retention.partition=1h', '--partition-interval'],
     [`${kafka} --throughput 2000/s --partition-interval 6h`, '--partition-interval'],
   ])('is ignored in %s', async (line, input) => {

@@ -138,7 +138,7 @@ describe('the summary lets a reader check', () => {
       const design = designOf(plan.recommendation);
       const size = parts.find(({ topic }) => topic === 'size');
       if (size === undefined || !(usesWindow(design) || hasDedupTable(design))) return [];
-      const cells = size.kind === 'table' ? size.table.rows.flat() : size.sentences;
+      const cells = size.kind === 'table' ? size.table.rows.flat() : size.kind === 'line' ? size.sentences : [];
       const rows = cells
         .flat()
         .flatMap((cell) => (typeof cell === 'object' && 'unit' in cell && cell.unit === 'row' ? cell.value : []));

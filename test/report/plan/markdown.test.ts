@@ -57,7 +57,7 @@ describe('the Markdown report', () => {
   it('gives the answer first and folds everything else away', () => {
     const report = renderMarkdown(planFixture(), undefined, full);
     const [answer = ''] = report.split('<details>');
-    expect(answer).toMatch(/\*\*Failure:\*\* .*→ \*\*Recommended: .*Update the offset in the same transaction/s);
+    expect(answer).toMatch(/\*\*Failure:\*\* .*→ \*\*Recommended: .*In one transaction: update the offset/s);
     expect(answer.replace('### Details', '').trim()).toBe(renderMarkdown(planFixture()).trim());
     const folded = [...report.matchAll(/<details>\n<summary>(.*)<\/summary>\n\n/g)].map(([, title]) => title);
     expect(folded).toEqual(expect.arrayContaining(['Inputs', 'Alternatives', 'Findings', 'Delays']));
