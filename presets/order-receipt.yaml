@@ -19,7 +19,7 @@ consumer:
 
 effect:
   system: postgres # holds the orders and the outbox
-  kind: [append, external-call] # in the order in which they happen
+  kind: [insert, call] # in the order in which they happen
   transactional: true # the order and its outbox row commit together
   harm: financial # a repeated order is shipped twice
   idempotencyKeyWindow: 24 h # assumed: the provider accepts an idempotency key, and retains it for a day

@@ -10,7 +10,7 @@ source:
   retention: 7 d
 effect:
   system: postgres
-  kind: relative # adding to a balance is not idempotent
+  kind: update # adding to a balance is not idempotent
 horizons:
   replay: 7 d
   outage: 2 h

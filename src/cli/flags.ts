@@ -1,4 +1,4 @@
-import { inputAt, type InputPath } from '../model/inputs.ts';
+import { inputAt, type InputPath, printChoice } from '../model/inputs.ts';
 import { libraries } from '../systems/libraries.ts';
 import type { Flag, FlagGroup, Flags, OrderedArguments, Positional } from './command.ts';
 import { listFormatNames, type DocumentKind, formats } from './output/formats.ts';
@@ -49,7 +49,7 @@ function inputFlag(group: FlagGroup, path: InputPath): TextFlag {
     example: /^\S+ [A-Za-z]+$/.test(example) ? example.replace(' ', '') : example,
     path,
     ...(input?.kind === 'switch' && { isSwitch: true, example: 'true' }),
-    ...(defaultValue === undefined ? {} : { defaultDescription: defaultValue }),
+    ...(defaultValue === undefined ? {} : { defaultDescription: printChoice(path, defaultValue) }),
     ...(choices === undefined ? {} : { choices }),
     ...(path === 'effect.kind' && { isJoined: true }),
     ...(input?.kind === 'choice' && input.synonyms !== undefined && { synonyms: input.synonyms }),

@@ -52,7 +52,7 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
     : []),
   ...describeDroppedEffect(base.profile, head.profile),
   ...(wronglyAssumesIdempotence(head) && designOf(base).tables.length > 0
-    ? ['the design relies on an upsert, but effect.kind is still relative']
+    ? ['the design relies on an upsert, but effect.kind is still update']
     : []),
 ];
 

@@ -12,6 +12,8 @@ export {
   type QuantityPath,
   type SwitchPath,
   acceptsNone,
+  printChoice,
+  printCondition,
 } from './inputs/index.ts';
 export {
   type Applicability,
@@ -24,6 +26,7 @@ export {
   type QuantityListInput,
   type RecordListInput,
   type TextInput,
+  spellChoice,
 } from './inputs/input.ts';
 export {
   type Evidence,

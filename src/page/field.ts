@@ -1,5 +1,5 @@
 import type { Plan } from '../model/index.ts';
-import { inputAt } from '../model/inputs.ts';
+import { inputAt, printChoice } from '../model/inputs.ts';
 import type { Fault } from '../profile/index.ts';
 import { type InputMark, showInput } from '../report/html/input-value.ts';
 import { labelInput, listOptions, type Options } from '../report/html/input-words.ts';
@@ -63,7 +63,7 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
     show: (plan, change, assumption) => {
       const plannedInput = showInput(plan, path, assumption !== undefined);
       // An empty change removes the stated value, so the field shows the value that the planner uses instead.
-      const { text, mark } = change ? { text: change, mark: undefined } : plannedInput;
+      const { text, mark } = change ? { text: printChoice(path, change), mark: undefined } : plannedInput;
       wrapper.classList.toggle('changed', change !== undefined);
       // The class `open` dims a field whose value is empty or has a tag, such as "assumed".
       wrapper.classList.toggle('open', mark !== undefined || text === '');

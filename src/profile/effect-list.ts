@@ -1,7 +1,7 @@
 // The value of `effect` can be a list: one write and one call or publish, in the order in which they happen. The first
 // item sets `effect.kind`, and the second `effect.then`.
 import type { Fault } from '../errors/input-error.ts';
-import { classifyEffect, findChoice, inputs } from '../model/inputs.ts';
+import { classifyEffect, findChoice, inputs, printChoice } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
 import { locationOf } from './provenance.ts';
 import type { Tree } from './tree.ts';
@@ -51,8 +51,8 @@ export function checkEffects(merged: Layer): readonly Fault[] {
   return [
     {
       ...locationOf(second),
-      given: second.written,
-      message: `the first effect is ${first.written} (${first.place}), so ${objection}`,
+      given: printChoice(second.path, second.written),
+      message: `the first effect is ${printChoice(first.path, first.written)} (${first.place}), so ${objection}`,
       expected: expectedEffects,
     },
   ];

@@ -1,5 +1,5 @@
 import { quoteForShell } from '../errors/shell-word.ts';
-import { hasOneWindow, inputAt, isExplicit, type Profile, spellClearly } from '../model/inputs.ts';
+import { hasOneWindow, inputAt, isExplicit, type Profile, spellClearly, printChoice } from '../model/inputs.ts';
 import { printExact } from '../units/index.ts';
 import { findShortNameOf, readSourceKind, type ShortName } from './short-names.ts';
 
@@ -22,10 +22,13 @@ export function nameFlagOrKey(path: string, profile?: Profile): string {
 /** The arguments that set an input. */
 export function writeArguments(path: string, text: string, profile?: Profile): string {
   const name = nameFlagOrKey(path, profile);
-  if (name === path) return `--set ${path}=${quoteForShell(text)}`;
   // `--effect` replaces the whole list, so it must repeat the second effect.
   const second = path === 'effect.kind' ? profile?.inputs.get('effect.then')?.written : undefined;
-  const value = second === undefined ? text : `${text},${second}`;
+  const value = [text, second ?? []]
+    .flat()
+    .map((each) => printChoice(path, each))
+    .join();
+  if (name === path) return `--set ${path}=${quoteForShell(value)}`;
   return inputAt(path)?.kind === 'switch' && text === 'true' ? name : `${name} ${quoteForShell(value)}`;
 }
 

@@ -59,11 +59,7 @@ export function buildProfileSchema(): Schema {
     root.set([from], deprecated);
   }
   for (const short of shortNames) {
-    const input: InputDeclaration = { ...inputs[short.path], note: short.note };
-    const shape = inputSchema(
-      short.path,
-      input.kind === 'choice' ? { ...input, choices: [...input.choices, ...Object.keys(input.synonyms ?? {})] } : input,
-    );
+    const shape = inputSchema(short.path, { ...inputs[short.path], note: short.note });
     for (const key of listSpellings(short)) root.set([key], shape);
   }
   return root.shape();
@@ -126,7 +122,9 @@ function inputSchema(path: string, declaration: InputDeclaration): Schema {
     ...('example' in declaration && !isListInput(declaration) && { examples: examplesOf(path, declaration) }),
     ...('default' in declaration &&
       declaration.default !== undefined &&
-      declaration.defaultVaries !== true && { default: declaration.default }),
+      declaration.defaultVaries !== true && {
+        default: declaration.kind === 'choice' ? exampleOf(declaration) : declaration.default,
+      }),
   });
 }
 
@@ -148,8 +146,10 @@ function valueSchema(path: string, declaration: InputDeclaration): Schema {
   switch (declaration.kind) {
     case 'quantity':
       return quantitySchema(acceptsPlainNumber(path, declaration.unit));
-    case 'choice':
-      return path === firstEffectPath ? effectsSchema(declaration.choices) : v.picklist(declaration.choices);
+    case 'choice': {
+      const words = [...declaration.choices, ...Object.keys(declaration.synonyms ?? {})];
+      return path === firstEffectPath ? effectsSchema(words) : v.picklist(words);
+    }
     case 'switch':
       return v.union([v.boolean(), v.picklist(['yes', 'no', 'on', 'off'])]);
     case 'text':

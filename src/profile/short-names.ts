@@ -34,11 +34,7 @@ export const shortNameRecords = {
     note: 'The database that the consumer writes to, or the service that it calls, such as stripe. A database is also the default dedup store.',
   },
   throughput: { path: 'workload.throughput', group: 'Inputs that decide the design' },
-  effect: {
-    path: 'effect.kind',
-    group: 'Inputs that decide the design',
-    note: 'What the handler does: update (not idempotent), insert, upsert, versioned, call or publish. List a write and a call or publish in their order, as in insert,call. none is a producer alone.',
-  },
+  effect: { path: 'effect.kind', group: 'Inputs that decide the design' },
   impact: { path: 'effect.harm', group: 'Inputs that decide the design' },
   'resend-delay': { path: 'producer.upstreamHorizon', group: 'Inputs that decide the design' },
   replay: { path: 'horizons.replay', group: 'Inputs that decide the design' },

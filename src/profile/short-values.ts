@@ -29,7 +29,7 @@ export function resolveAssignment({ path: key, text }: Assignment): Assignment {
   // `store: pg` means what `database: pg` does.
   const store = path.endsWith('.store') ? spellStore(text) : undefined;
   if (store !== undefined) return { path, text: store };
-  const input = short && inputAt(path);
+  const input = inputAt(path);
   const word = input?.kind === 'choice' ? findChoice(text.trim(), input) : undefined;
   return resolveSystemAlias({ path, text: word ?? migrateValue(path, text) });
 }

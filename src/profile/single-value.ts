@@ -1,4 +1,11 @@
-import type { ChoiceInput, InputPath, InputValue, QuantityInput, TextInput } from '../model/inputs.ts';
+import {
+  type ChoiceInput,
+  type InputPath,
+  type InputValue,
+  type QuantityInput,
+  spellChoice,
+  type TextInput,
+} from '../model/inputs.ts';
 import { EXPECTATIONS } from '../units/expectation.ts';
 import {
   isRangeText,
@@ -135,7 +142,11 @@ function checkNumber(value: number, { unit, positive, whole }: NumberRules, node
   return acceptValue(value, printExact(value, unit));
 }
 
-export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar): ValueResult<string> {
+export const listWords = (input: ChoiceInput): readonly string[] =>
+  input.choices.map((each) => spellChoice(input, each));
+
+export function readChoice(input: ChoiceInput, node: Scalar): ValueResult<string> {
+  const { choices, synonyms = {} } = input;
   const word = String(node.value).trim();
   const choice = findWord(word, choices);
   if (choice !== undefined) return acceptValue(choice, choice);
@@ -144,8 +155,8 @@ export function readChoice({ choices, synonyms = {} }: ChoiceInput, node: Scalar
     ...positionOf(node),
     given: word,
     message: `"${word}" is not a valid choice`,
-    expected: `one of ${choices.join(', ')}`,
-    ...suggest(intended && (synonyms[intended] ?? intended)),
+    expected: `one of ${listWords(input).join(', ')}`,
+    ...suggest(intended && spellChoice(input, synonyms[intended] ?? intended)),
   });
 }
 

@@ -5,6 +5,7 @@ import {
   parseSqlType,
   type QuantityInput,
   roles,
+  spellChoice,
 } from '../model/inputs.ts';
 import { modelledStores, storeNames } from '../model/index.ts';
 import { findSystem, listNames } from '../systems/index.ts';
@@ -23,6 +24,7 @@ import {
   rejectValue,
   type ValueProblem,
   type ValueResult,
+  listWords,
 } from './single-value.ts';
 import type { Scalar, Tree } from './tree.ts';
 import { migrateValue } from './migration.ts';
@@ -155,7 +157,7 @@ export function describeExpected(declaration: InputDeclaration): string {
       return declaration.positive ? `${expected} above zero` : expected;
     }
     case 'choice':
-      return `one of ${declaration.choices.join(', ')}`;
+      return `one of ${listWords(declaration).join(', ')}`;
     case 'switch':
       return 'true or false';
     case 'text':
@@ -177,7 +179,7 @@ export function describeExpected(declaration: InputDeclaration): string {
 export function exampleOf(declaration: InputDeclaration): string {
   switch (declaration.kind) {
     case 'choice':
-      return declaration.default ?? declaration.choices[0] ?? '';
+      return spellChoice(declaration, declaration.default ?? declaration.choices[0] ?? '');
     case 'switch':
       return 'true';
     default:
@@ -215,7 +217,7 @@ export function acceptsPlainNumber(path: string, unit: Unit): boolean {
  */
 export function listKnownValues(path: string): readonly string[] {
   const declaration = inputAt(path);
-  if (declaration?.kind === 'choice') return declaration.choices;
+  if (declaration?.kind === 'choice') return listWords(declaration);
   if (declaration?.kind === 'switch') return ['true', 'false'];
   if (path === 'library') return libraries.map(({ id }) => id);
   const [section, key] = path.split('.');

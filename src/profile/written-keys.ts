@@ -1,5 +1,5 @@
 import { followsWindow } from '../model/index.ts';
-import type { Profile } from '../model/inputs.ts';
+import { printChoice, type Profile } from '../model/inputs.ts';
 import { firstEffectPath, secondEffectPath } from './effect-list.ts';
 import { nameKey } from './input-names.ts';
 import { shortNames } from './short-names.ts';
@@ -13,6 +13,8 @@ interface Line {
 
 /** The order of keys in a written profile. `source` and `database` say most about a service, so they come first. */
 const order = ['source', 'database', ...shortNames.map(({ name }) => name)];
+
+const spell = (path: string, value: unknown): unknown => (typeof value === 'string' ? printChoice(path, value) : value);
 
 const rank = (key: string): number => (order.includes(key) ? order.indexOf(key) : order.length);
 
@@ -34,17 +36,19 @@ export function assignKeys<Each extends Line>(
     .filter(({ path }) => path !== secondEffectPath || second === undefined)
     .filter(({ path }) => !(path === dedupTableWindowPath && isShared && dedupTableWindow === window))
     .map((line) => {
-      const { path, value } = line;
+      const { path } = line;
+      const value = spell(path, line.value);
       if (path === keptForever.path && value === keptForever.text && window === undefined)
         return { ...line, key: 'window', value: 'forever', comment: 'rows are never deleted' };
-      if (path === firstEffectPath && second !== undefined) return { ...line, key: 'effect', value: [value, second] };
+      if (path === firstEffectPath && second !== undefined)
+        return { ...line, key: 'effect', value: [value, spell(secondEffectPath, second)] };
       if (path === 'source.kind' && !profile.inputs.has('source.system')) return { ...line, key: 'source' };
       if (path === 'inbox.window' && isShared && dedupTableWindow !== window) {
         const comment = 'sizes only an inbox for comparison; this design keeps keys for resend-window';
         // Without `resend-window` next to it, `window` would set both.
         return { ...line, key: dedupTableWindow === undefined ? path : 'window', comment };
       }
-      return { ...line, key: nameKey(path, path === dedupTableWindowPath ? undefined : profile) };
+      return { ...line, value, key: nameKey(path, path === dedupTableWindowPath ? undefined : profile) };
     })
     .toSorted((one, other) => rank(one.key) - rank(other.key));
 }

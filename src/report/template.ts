@@ -7,6 +7,7 @@ import {
   type Profile,
   type ResolvedInput,
   acceptsNone,
+  printChoice,
 } from '../model/inputs.ts';
 import { findKnownFigure, type Plan, usesOutbox } from '../model/index.ts';
 import { printQuantity, toDaily, type Unit } from '../units/index.ts';
@@ -50,7 +51,7 @@ export function inputText({ path, value }: Pick<ResolvedInput, 'path' | 'value'>
   const number = (item: number): string => (unit === undefined ? String(item) : print(item, unit));
   if (typeof value === 'number') return value === 0 && acceptsNone(path) ? 'none' : number(value);
   if (typeof value === 'boolean') return value ? 'yes' : 'no';
-  if (typeof value === 'string') return value;
+  if (typeof value === 'string') return printChoice(path, value);
   const items = value.map((item) => {
     if (typeof item === 'number') return number(item);
     return typeof item === 'string' ? item : Object.values(item).join(' ');

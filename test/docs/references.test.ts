@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { InputDeclaration } from '../../src/model/inputs/input.ts';
-import { inputs } from '../../src/model/inputs/index.ts';
+import { type InputDeclaration, spellChoice } from '../../src/model/inputs/input.ts';
+import { inputs, printChoice } from '../../src/model/inputs/index.ts';
 import { migrations } from '../../src/profile/migration.ts';
 import { runInMemory } from '../cli/program.ts';
 import { shortNames } from '../../src/profile/short-names.ts';
@@ -29,8 +29,13 @@ function renderSections(head: string[], rows: [id: string, ...cells: string[]][]
   ]);
 }
 
+function describeChoice(input: InputDeclaration, value: string): string {
+  const word = spellChoice(input, value);
+  return word === value ? code(value) : `${code(word)} (${code(value)} in JSON)`;
+}
+
 function describeValues(input: InputDeclaration) {
-  if (input.kind === 'choice') return input.choices.map(code).join(', ');
+  if (input.kind === 'choice') return input.choices.map((value) => describeChoice(input, value)).join(', ');
   if (input.kind === 'switch') return '`true`, `false`';
   return `e.g. ${code(input.example)}${input.kind === 'quantity' && input.none ? ', or `none`' : ''}`;
 }
@@ -47,7 +52,9 @@ function describeInput(input: InputDeclaration) {
   return (
     prose(note) +
     unsafe +
-    (onlyWhen ? ` Applies if ${code(onlyWhen.path)} is ${onlyWhen.is.map(code).join(' or ')}.` : '')
+    (onlyWhen
+      ? ` Applies if ${code(onlyWhen.path)} is ${onlyWhen.is.map((value) => code(printChoice(onlyWhen.path, value))).join(' or ')}.`
+      : '')
   );
 }
 
@@ -58,7 +65,8 @@ function expectPage(name: string, blocks: string[]) {
   expect(readFileSync(file, 'utf8')).toBe(text);
 }
 
-const describeDefault = (input: InputDeclaration): string => ('default' in input ? code(input.default) : '');
+const describeDefault = (input: InputDeclaration): string =>
+  'default' in input ? code(spellChoice(input, String(input.default))) : '';
 
 const renderShortNames = (): string =>
   renderTable(

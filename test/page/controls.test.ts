@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { inputAt } from '../../src/model/inputs/index.ts';
+import { inputAt, printChoice } from '../../src/model/inputs/index.ts';
 import { presetNames } from '../../src/files/profile-files.ts';
 import { plan } from '../../src/model/index.ts';
 import { mainInputs } from '../../src/page/main-inputs.ts';
@@ -34,9 +34,9 @@ it.each(selectors)('%s offers only values that a profile accepts, each with a di
   expect(new Set(options.map(([, words]) => words)).size).toBe(options.length);
   for (const [value] of options) {
     // A write can follow only a call.
-    const isWrite = path === 'effect.then' && !['external-call', 'broker-write'].includes(value);
+    const isWrite = path === 'effect.then' && !['call', 'publish'].includes(value);
     const input = profileOf({ ...(isWrite && { 'effect.kind': 'external-call' }), [path]: value }).inputs.get(path);
-    expect(input?.alias ?? input?.written).toBe(value);
+    expect(input?.alias ?? printChoice(path, String(input?.written))).toBe(value);
   }
 });
 

@@ -4,6 +4,7 @@ import { commandGroups, commands, type CommandEntry } from '../commands/index.ts
 import type { OutputStream } from '../io.ts';
 import { listShorthands } from '../parsing/shorthands.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
+import { printChoice } from '../../model/inputs.ts';
 import { findShortName } from '../../profile/short-names.ts';
 
 type Row = readonly [term: string, description: string];
@@ -118,11 +119,13 @@ function describePositional({ describe, choices = [] }: Positional): string {
   return choices.length > 0 ? `${describe}. One of: ${choices.join(', ')}.` : describe;
 }
 
-function describeFlag(name: string, { describe, choices, synonyms = {}, defaultDescription, example }: Flag): string {
+function describeFlag(name: string, flag: Flag): string {
+  const { describe, choices, synonyms = {}, defaultDescription, example, path = '' } = flag;
   const alias = findShortName(name)?.alias ?? name;
   const withSynonyms = choices?.map((choice) => {
-    const words = Object.keys(synonyms).filter((word) => synonyms[word] === choice);
-    return words.length === 0 ? choice : `${choice} (or ${words.join(', ')})`;
+    const alternatives = Object.keys(synonyms).filter((word) => synonyms[word] === choice);
+    const [word, ...others] = new Set([printChoice(path, String(choice)), ...alternatives, choice]);
+    return others.length === 0 ? word : `${word} (or ${others.join(', ')})`;
   });
   return [
     describe,

@@ -1,6 +1,6 @@
 import { type Fault, InputError } from '../../errors/input-error.ts';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { inputAt } from '../../model/inputs.ts';
+import { inputAt, printChoice } from '../../model/inputs.ts';
 import { findClosestMatch, parseQuantity } from '../../units/index.ts';
 import type { Command, Flag, Flags } from '../command.ts';
 import { describeUnknownValue, describeMissingValue } from './faults.ts';
@@ -85,11 +85,14 @@ function describeUnknownChoice(name: string, value: string, { choices = [], syno
   }
   const input = inputAt(path ?? '');
   const meanings = Object.entries((input?.kind === 'choice' ? input.meanings : undefined) ?? {});
+  const spell = (choice: unknown): string => printChoice(path ?? '', String(choice));
   const suggestion = findClosestMatch(value, [...choices.map(String), ...Object.keys(synonyms)]);
   return {
-    ...describeUnknownValue(`--${name}`, value, choices.map(String)),
-    ...(meanings.length > 0 && { expected: meanings.map(([word, meaning]) => `${word}: ${meaning}`).join('; ') }),
-    ...(suggestion !== undefined && { suggestion }),
+    ...describeUnknownValue(`--${name}`, value, choices.map(spell)),
+    ...(meanings.length > 0 && {
+      expected: meanings.map(([word, meaning]) => `${spell(word)}: ${meaning}`).join('; '),
+    }),
+    ...(suggestion !== undefined && { suggestion: spell(suggestion) }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { printChoice } from '../../model/inputs.ts';
 import { commonInputs } from '../../profile/common-inputs.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import type { Layer } from '../../profile/merge.ts';
@@ -31,7 +32,7 @@ function rank({ path }: Statement): number {
 const isForever = ({ path, short }: Statement): boolean => short?.name === 'window' && path === keptForever.path;
 
 const printValue = (value: Statement): string =>
-  `${value.short?.name ?? nameKey(value.path)}: ${isForever(value) ? 'forever' : value.written}`;
+  `${value.short?.name ?? nameKey(value.path)}: ${isForever(value) ? 'forever' : printChoice(value.path, value.written)}`;
 
 /**
  * Lists, for a notice to the user, the values that come from a profile file or preset and that no flag overrides.

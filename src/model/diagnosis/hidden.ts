@@ -2,6 +2,7 @@
 // reports the problems that the deployed service has with the hidden value, and that the plan would otherwise miss.
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { pinWindows } from '../evaluation/pinned-windows.ts';
+import { printChoice } from '../inputs/index.ts';
 import type { Profile, ResolvedInput } from '../inputs/profile.ts';
 import { joinWords } from '../inputs/template.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
@@ -55,7 +56,7 @@ export function listHiddenProblems(
 function describeHidden({ path, written, origin }: ResolvedInput, { inputs }: Profile): string {
   const source = origin.kind === 'setting' ? `${origin.setting} (${origin.file}:${origin.line})` : path;
   const verb = origin.kind === 'setting' && origin.isDefault ? 'defaults to' : 'gives';
-  return `${path} is stated as ${inputs.get(path)?.written}, but ${source} ${verb} ${written}`;
+  return `${path} is stated as ${printChoice(path, String(inputs.get(path)?.written))}, but ${source} ${verb} ${printChoice(path, written)}`;
 }
 
 export function reportHidden({ profile, choice }: RuleContext): readonly Finding[] {

@@ -8,7 +8,7 @@ import { listTables } from '../designs/design.ts';
 import { derivedInputs } from '../evaluation/derived.ts';
 import { contextOf, type Evaluation } from '../evaluation/evaluation.ts';
 import { withDerivedInputs } from '../evaluation/input-values.ts';
-import { inputAt } from '../inputs/index.ts';
+import { inputAt, printCondition } from '../inputs/index.ts';
 import { isDatabaseServer } from '../inputs/prices.ts';
 import {
   applies,
@@ -141,7 +141,7 @@ function explain(base: Base, input: string): UnusedInput {
     return { input, reason: `${storeName(profile)} has no such setting` };
   const condition = inputAt(input)?.onlyWhen;
   if (condition !== undefined && !applies(profile, input))
-    return { input, reason: `used only with ${condition.path}: ${condition.is.join(' or ')}` };
+    return { input, reason: `used only with ${condition.path}: ${printCondition(condition)}` };
   if (input === 'library' && profile.unsupportedLibrary !== undefined)
     return { input, reason: `${profile.unsupportedLibrary.name} has no inbox for this store, so build your own` };
   if (input === 'library')

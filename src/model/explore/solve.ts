@@ -3,7 +3,7 @@ import { inputDelays } from '../delivery/delays.ts';
 import { type Evaluation, evaluateProfile, type FigureReader } from '../evaluation/evaluation.ts';
 import { listInputsBehind } from '../evaluation/input-values.ts';
 import { boundariesOf, domainOf, type Interval, intervalsWhere, sampled, usualSteps } from '../evaluation/intervals.ts';
-import { inputAt } from '../inputs/index.ts';
+import { inputAt, printCondition } from '../inputs/index.ts';
 import type { QuantityInput } from '../inputs/input.ts';
 import { applies, type Profile, type Values, withValues } from '../inputs/profile.ts';
 import { sentenceCase } from '../inputs/template.ts';
@@ -181,7 +181,7 @@ function roundInterval(
 function explainInapplicableInput(profile: Profile, input: string): string {
   const condition = inputAt(input)?.onlyWhen;
   return condition !== undefined && !applies(profile, input)
-    ? `${input} does not count here: it does so only with ${condition.path}: ${condition.is.join(' or ')}.`
+    ? `${input} does not count here: it does so only with ${condition.path}: ${printCondition(condition)}.`
     : `${input} is not a number that can be varied.`;
 }
 

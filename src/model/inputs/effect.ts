@@ -6,6 +6,33 @@ export function classifyEffect(kind: unknown): 'write' | 'call' | undefined {
   return ['absolute', 'versioned', 'relative', 'append'].some((each) => each === kind) ? 'write' : undefined;
 }
 
+const vocabulary = {
+  words: {
+    relative: 'update',
+    append: 'insert',
+    absolute: 'upsert',
+    'external-call': 'call',
+    'broker-write': 'publish',
+  },
+  synonyms: {
+    update: 'relative',
+    increment: 'relative',
+    'non-idempotent': 'relative',
+    insert: 'append',
+    call: 'external-call',
+    api: 'external-call',
+    'api-call': 'external-call',
+    http: 'external-call',
+    email: 'external-call',
+    sms: 'external-call',
+    upsert: 'absolute',
+    set: 'absolute',
+    idempotent: 'absolute',
+    publish: 'broker-write',
+    produce: 'broker-write',
+  },
+} as const;
+
 export const effect = {
   'effect.system': {
     kind: 'text',
@@ -25,25 +52,9 @@ export const effect = {
       'broker-write': 'publishes to a broker',
       none: 'has no consumer, and only publishes from an outbox',
     },
-    synonyms: {
-      update: 'relative',
-      increment: 'relative',
-      'non-idempotent': 'relative',
-      insert: 'append',
-      call: 'external-call',
-      api: 'external-call',
-      'api-call': 'external-call',
-      http: 'external-call',
-      email: 'external-call',
-      sms: 'external-call',
-      upsert: 'absolute',
-      set: 'absolute',
-      idempotent: 'absolute',
-      publish: 'broker-write',
-      produce: 'broker-write',
-    },
+    ...vocabulary,
     label: 'effect kind',
-    note: 'What processing a message does: set a value (absolute), set it if newer (versioned), make a non-idempotent update (relative), append, call another service, or publish to a broker. For a write and a call, list both in their order. none is a producer alone.',
+    note: 'What the handler does: update (not idempotent), insert, upsert, versioned, call or publish. List a write and a call or publish in their order, as in insert,call. none is a producer alone.',
     default: 'relative',
   },
   'effect.then': {
@@ -57,6 +68,7 @@ export const effect = {
       absolute: 'then sets a value',
       versioned: 'then sets a value if its version is newer',
     },
+    ...vocabulary,
     label: 'second effect',
     note: 'What the handler does next: a call or publish after a write, or a write after a call or publish. A list under effect sets it.',
   },

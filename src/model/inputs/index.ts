@@ -1,4 +1,4 @@
-import type { InputDeclaration } from './input.ts';
+import { type Applicability, type InputDeclaration, spellChoice } from './input.ts';
 import { brokerSettings } from './broker-settings.ts';
 import { capacity } from './capacity.ts';
 import { clientSettings } from './client-settings.ts';
@@ -77,6 +77,12 @@ export type TextPath = PathOfKind<'text'>;
 export type ChoiceWord<Path extends ChoicePath> = Inputs[Path]['choices'][number];
 
 export const inputAt = (path: string): InputDeclaration | undefined => declarationsByPath.get(path);
+
+export const printChoice = (path: string, value: string): string => spellChoice(inputAt(path), value);
+
+/** The choices with which an input applies, such as `log or queue`. */
+export const printCondition = ({ path, is }: Applicability): string =>
+  is.map((value) => printChoice(path, value)).join(' or ');
 
 const declarationsByPath: ReadonlyMap<string, InputDeclaration> = new Map<string, InputDeclaration>(
   Object.entries(inputs),

@@ -41,10 +41,9 @@ export interface ChoiceInput<Word extends string = string> extends BaseInput {
   readonly choices: readonly Word[];
   /** A plain description of each choice, for menus, the most common first. */
   readonly meanings?: Readonly<Record<Word, string>>;
-  /**
-   * Everyday words for the choices. They are accepted under the input's short name, such as `effect`. Under its full
-   * path, such as `effect.kind`, they are rejected with a suggestion.
-   */
+  /** The word that the help, reports and saved profiles use for a choice, if JSON has another. It is also a synonym. */
+  readonly words?: Readonly<Partial<Record<Word, string>>>;
+  /** Everyday words that are accepted for the choices. */
   readonly synonyms?: Readonly<Record<string, Word>>;
   /**
    * The names that reports print for the choices, hyphenated. They are accepted too, but the help does not list them.
@@ -125,6 +124,10 @@ export type InputDeclaration =
   | ColumnListInput
   | RecordListInput
   | TieListInput;
+
+/** A value as people read and write it. Only a choice can differ from its value in JSON. */
+export const spellChoice = (input: InputDeclaration | undefined, value: string): string =>
+  (input?.kind === 'choice' && input.choices.includes(value) && input.words?.[value]) || value;
 
 /** The words that a choice accepts. */
 interface Vocabulary {

@@ -1,5 +1,5 @@
 import { isInputPath } from '../inputs/ids.ts';
-import { inputAt } from '../inputs/index.ts';
+import { inputAt, printChoice } from '../inputs/index.ts';
 import { applies, flag, type Profile, type ResolvedInput } from '../inputs/profile.ts';
 import { type Fact, isAssumption, type NamedSystem, roles } from '../inputs/system.ts';
 import type { Rule, RuleContext } from './rule.ts';
@@ -71,7 +71,7 @@ export const systemRules: readonly Rule[] = [
       const list = inputs.map((input) => {
         const fact = factBehind(profile, input);
         const system = input.origin.kind === 'system' ? input.origin.system : '';
-        return `${input.path} ${input.written} (${system}, ${fact?.grade === 'memory' ? 'unverified' : 'derived'})`;
+        return `${input.path} ${printChoice(input.path, input.written)} (${system}, ${fact?.grade === 'memory' ? 'unverified' : 'derived'})`;
       });
       return {
         message: `Assumed defaults: ${list.join('; ')}.`,

@@ -9,7 +9,7 @@ import {
   usesWindow,
   withUsedDefaults,
 } from '../../model/index.ts';
-import { applies, inputAt, type ResolvedInput, sentenceCase } from '../../model/inputs.ts';
+import { applies, inputAt, type ResolvedInput, sentenceCase, printChoice } from '../../model/inputs.ts';
 import { amountText, type Block } from '../content.ts';
 import { fillRounded, inputText, labelColumns, originText, omitUndefined, tableOf } from '../template.ts';
 import { explainMissingInput } from './origins.ts';
@@ -56,7 +56,8 @@ function describeOtherWindow(plan: Plan): string | undefined {
   return `This design uses ${window ? `another window: ${amountText(window)} (explain window)` : 'no window'}.`;
 }
 
-function describeOrigin({ written, origin }: ResolvedInput): string {
+function describeOrigin({ path, written: text, origin }: ResolvedInput): string {
+  const written = printChoice(path, text);
   switch (origin.kind) {
     case 'default':
       return `Not set. The default is ${written}.`;

@@ -8,7 +8,7 @@ import {
   type SheetFigure,
   sheetFor,
 } from '../../model/index.ts';
-import { applies, constants, type DerivedInput, inputAt } from '../../model/inputs.ts';
+import { applies, constants, type DerivedInput, inputAt, printCondition } from '../../model/inputs.ts';
 import { type Amount, amountOf, amountText, type Block, type ListItem } from '../content.ts';
 import { inputUnit, listOf } from '../template.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -59,7 +59,7 @@ function constantsIn(expression: string): string[] {
 export function explainMissingInput(plan: Plan, path: string): string {
   const condition = inputAt(path)?.onlyWhen;
   if (condition === undefined || applies(plan.profile, path)) return 'not set';
-  return `applies only when ${condition.path} is ${condition.is.join(' or ')}`;
+  return `applies only when ${condition.path} is ${printCondition(condition)}`;
 }
 
 /** The names of everything that a metric depends on, directly or indirectly. */

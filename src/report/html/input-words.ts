@@ -1,7 +1,7 @@
 // The labels and drop-down options that the HTML form shows for profile inputs.
 import { listPriceFiles } from '../../generated/prices.ts';
 import { allDesigns, modelledStores } from '../../model/index.ts';
-import { inputAt, lowerFirst, type Role, sentenceCase } from '../../model/inputs.ts';
+import { inputAt, lowerFirst, type Role, sentenceCase, findChoice, printChoice } from '../../model/inputs.ts';
 import { labelSystem, listNames } from '../../systems/index.ts';
 import { libraries } from '../../systems/libraries.ts';
 
@@ -71,7 +71,9 @@ export function listOptions(path: string): Options | undefined {
       if (declaration?.kind === 'switch') return new Map(['yes', 'no'].map((word) => [word, word]));
       if (declaration?.kind !== 'choice') return undefined;
       return new Map(
-        declaration.meanings ? Object.entries(declaration.meanings) : declaration.choices.map((word) => [word, word]),
+        declaration.meanings
+          ? Object.entries(declaration.meanings).map(([value, meaning]) => [printChoice(path, value), meaning])
+          : declaration.choices.map((word) => [word, word]),
       );
   }
 }
@@ -82,7 +84,9 @@ export function describeValue(path: string, text: string): string {
   if (input?.kind === 'switch') return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;
   if (input?.kind === 'quantity') return text.replaceAll(/(?<=\d)(?=[a-z])|(?<=[a-z])(?=\d)/gi, ' ');
   if (text === 'unique-key') return 'unique key';
-  return listOptions(path)?.get((input?.kind === 'choice' ? input.synonyms?.[text] : undefined) ?? text) ?? text;
+  return (
+    listOptions(path)?.get(printChoice(path, (input?.kind === 'choice' && findChoice(text, input)) || text)) ?? text
+  );
 }
 
 /** A duration as part of a sentence: "an inbox window of 7 d", "no resend delay". */

@@ -1,6 +1,6 @@
 import type { RulesDocument, SystemsDocument } from '../../documents/catalogue.ts';
 import { allDesigns, nameChoice, type RuleDescription } from '../../model/index.ts';
-import { describeEvidence, type HopCoverage, systemNames } from '../../model/inputs.ts';
+import { describeEvidence, type HopCoverage, systemNames, printChoice, printCondition } from '../../model/inputs.ts';
 import type { SettingDefault } from '../../systems/setting.ts';
 import type { Fact, System } from '../../systems/index.ts';
 import { listSettingsKinds } from '../../systems/settings-registry.ts';
@@ -163,7 +163,7 @@ function sectionsOf({ requires = [], defaults, unsettled = [], limits, costs, fa
   const defaultRows = Object.entries(defaults).flatMap(([role, values]) =>
     values.map(({ path, value, fact, onlyWhen }): Cell[] => [
       { code: path },
-      onlyWhen === undefined ? value : `${value} if ${onlyWhen.path} is ${onlyWhen.is.join(' or ')}`,
+      printChoice(path, value) + (onlyWhen ? ` if ${onlyWhen.path} is ${printCondition(onlyWhen)}` : ''),
       role,
       source(fact),
     ]),

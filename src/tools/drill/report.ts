@@ -2,6 +2,7 @@
 // without dedup, whose duplicates are compared with the number that the plan predicts.
 import type { DrillClaims, DrillControl, DrillCrash, DrillDocument, DrillServers } from './document.ts';
 import type { SkipReason } from '../drill/ledger.ts';
+import { printChoice } from '../../model/inputs.ts';
 import type { Block, Table } from '../../report/content.ts';
 import { type JunitCase, renderJunit } from '../../report/ci/junit.ts';
 import { markdownSections } from '../../report/markdown/blocks.ts';
@@ -137,7 +138,9 @@ function summarize({ design, crashes, control, practices = [], scaled, seed }: D
     ...(unfinished > 0 ? [`${unfinished} still queued when the drill timed out`] : []),
   ];
   const listPractices = (isDrilled: boolean): readonly string[] =>
-    practices.filter(({ drilled }) => drilled === isDrilled).map(({ path, value }) => `${path}=${value}`);
+    practices
+      .filter(({ drilled }) => drilled === isDrilled)
+      .map(({ path, value }) => `${path}=${printChoice(path, value)}`);
   return [
     paragraph(`Design: ${name}.`),
     paragraph(`Result: ${totals.join(', ')}.`, true),

@@ -1,7 +1,7 @@
 // Writes the values from configuration files to a profile, for `settings --write`. A layer is the set of those values,
 // by input path.
 import { Document, isMap, isScalar, isSeq, type Pair, Scalar, stringify, YAMLMap } from 'yaml';
-import { inputAt, isOmitted, type ResolvedInput } from '../../model/inputs.ts';
+import { inputAt, isOmitted, type ResolvedInput, printChoice } from '../../model/inputs.ts';
 import { noSources, type ProfileText, readStatedInputs, type SettingsValue } from '../../profile/index.ts';
 import { writeValue } from '../../profile/written-value.ts';
 import type { SettingsReading } from './index.ts';
@@ -126,7 +126,7 @@ function createYamlNode(input: ResolvedInput): unknown {
 /** The value to serialize: a boolean or list of objects as it is, and anything else as text, such as `30 s`. */
 function toYamlValue({ path, value, written }: ResolvedInput): ResolvedInput['value'] {
   if (typeof value === 'boolean' || inputAt(path)?.kind === 'records') return value;
-  return Array.isArray(value) ? written.slice(1, -1).split(', ') : written;
+  return Array.isArray(value) ? written.slice(1, -1).split(', ') : printChoice(path, written);
 }
 
 /** The setting that a value comes from, and its place. */

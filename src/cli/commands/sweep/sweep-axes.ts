@@ -1,4 +1,4 @@
-import { applies, inputAt, type Profile } from '../../../model/inputs.ts';
+import { applies, inputAt, type Profile, printCondition } from '../../../model/inputs.ts';
 import {
   chooseRoundSteps,
   maxSweepCells,
@@ -170,7 +170,7 @@ function buildAxis(
   if (range === undefined) throw createError({ place, given: text, message: 'the lower and upper bounds are equal' });
   if (!applies(profile, path)) {
     const { onlyWhen } = declaration;
-    const condition = onlyWhen === undefined ? '' : `: only with ${onlyWhen.path} ${onlyWhen.is.join(' or ')}`;
+    const condition = onlyWhen === undefined ? '' : `: only with ${onlyWhen.path} ${printCondition(onlyWhen)}`;
     throw createError({ place, message: `does not apply to this profile${condition}` });
   }
   const { label, unit, whole } = declaration;
