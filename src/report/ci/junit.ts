@@ -5,7 +5,7 @@ import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
 export interface JunitCase {
   readonly name: string;
-  readonly outcome: 'passed' | 'failure' | 'error';
+  readonly outcome: 'passed' | 'skipped' | 'failure' | 'error';
   /** The `type` attribute of a failure or error, such as a rule id. CI tools can group cases by it. */
   readonly type: string;
   readonly text?: string;
@@ -36,7 +36,8 @@ export function renderJunit(title: string, suites: readonly JunitSuite[]): strin
 
 function printCountAttributes(cases: readonly JunitCase[]): string {
   const count = (outcome: JunitCase['outcome']): number => cases.filter((entry) => entry.outcome === outcome).length;
-  return `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}"`;
+  const skipped = count('skipped') > 0 ? ` skipped="${count('skipped')}"` : '';
+  return `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}"${skipped}`;
 }
 
 function renderTestCase({ name: suite, file }: JunitSuite, { name, outcome, type, text }: JunitCase): string[] {

@@ -66,7 +66,7 @@ const expectOneRebalance = ({ broker }: Environment, extra: number): Expectation
 export const causes: Readonly<Record<CauseName, Cause>> = {
   kill: {
     dependsOnPhase: true,
-    configure: () => ({ fault: 'kill' }),
+    configure: ({ handler }) => ({ fault: 'kill', handler: { ...handler, holdsAfterCommit: true } }),
     expect: ({ isLog }) => ({ figure: isLog ? 'rebalance.replayMean' : 'crash.duplicates' }),
   },
   zombie: {

@@ -20,6 +20,9 @@ const claims = v.exactOptional(
 
 const crash = v.object({
   cause: text,
+  exercised: v.exactOptional(
+    described(flag, 'False if the fault caused no redelivery, skip or loss, and so tested nothing.'),
+  ),
   redelivered: described(count, 'Deliveries of a message beyond the first.'),
   appliedTwice: count,
   refused: described(count, 'Deliveries that the consumer skipped.'),

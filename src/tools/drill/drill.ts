@@ -61,7 +61,7 @@ async function runTrials(
   });
 
   const crashes = byCause.flat();
-  const sum = (field: Exclude<keyof DrillCrash, 'cause' | 'reasons' | 'claims'>): number =>
+  const sum = (field: Exclude<keyof DrillCrash, 'cause' | 'exercised' | 'reasons' | 'claims'>): number =>
     crashes.reduce((total, crash) => total + crash[field], 0);
   return {
     seed,
@@ -113,6 +113,7 @@ async function mapInParallel<Item, Result>(
 export const listCrashes = (cause: CauseName, scenario: Scenario, outcome: Outcome): readonly DrillCrash[] =>
   outcome.lanes.map(({ redelivered, appliedTwice, skipped, deadLettered, missing, claims }) => ({
     cause,
+    exercised: redelivered > 0 || Object.keys(skipped).length > 0 || missing > 0,
     redelivered,
     appliedTwice,
     refused: Object.values(skipped).reduce((total, count) => total + count, 0),

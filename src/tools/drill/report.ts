@@ -52,11 +52,20 @@ export const hasFailed = ({
 }: Pick<DrillCrash, 'appliedTwice' | 'lost' | 'claims'>): boolean =>
   appliedTwice > (claims?.interrupted ?? 0) || lost > 0 || (claims?.unfenced ?? 0) > 0;
 
-const paragraph = (text: string, strong?: true): Block => ({
-  kind: 'paragraph',
-  text,
-  ...(strong && { strong }),
-});
+const results = {
+  passed: { mark: '✓', color: 'green', outcome: 'passed' },
+  failed: { mark: '✗', color: 'red', outcome: 'failure' },
+  unfinished: { mark: '?', color: 'yellow', outcome: 'skipped' },
+  'not exercised': { mark: '–', color: 'yellow', outcome: 'skipped' },
+} as const;
+
+function judgeCrash(crash: DrillCrash): keyof typeof results {
+  if (hasFailed(crash)) return 'failed';
+  if (crash.unfinished > 0) return 'unfinished';
+  return crash.exercised === false ? 'not exercised' : 'passed';
+}
+
+const paragraph = (text: string, strong?: true): Block => ({ kind: 'paragraph', text, ...(strong && { strong }) });
 
 const list = (title: string, items: readonly string[]): readonly Block[] =>
   items.length === 0 ? [] : [paragraph(title), { kind: 'list', items: items.map((text) => ({ mark: '•', text })) }];
@@ -84,9 +93,9 @@ export function renderDrillHeader(servers: DrillServers, layout: Layout): string
 
 /** One row of the results table. Rows are printed while the drill runs, so the headings set the column widths. */
 export function renderCrash(crash: DrillCrash, { color }: Layout): string {
-  const passed = crash.unfinished > 0 ? color.yellow('?') : color.green('✓');
+  const result = results[judgeCrash(crash)];
   const counts = columns.map(([head, field]) => ` ${crash[field].toLocaleString('en').padStart(head.length + 1)}`);
-  return `${hasFailed(crash) ? color.red('✗') : passed} ${crash.cause.padEnd(causeWidth)}${counts.join('')}\n`;
+  return `${color[result.color](result.mark)} ${crash.cause.padEnd(causeWidth)}${counts.join('')}\n`;
 }
 
 function describeControls(controls: readonly DrillControl[]): readonly Block[] {
@@ -131,6 +140,8 @@ const describeClaims = ({ waited, takenOver, planned, interrupted, fenced, unfen
 
 function summarize({ design, crashes, control, practices = [], scaled, seed }: DrillDocument): readonly Block[] {
   const { id, name = id, appliedTwice, lost, deadLettered, unfinished = 0, claims } = design;
+  const idle = crashes.filter(({ exercised }) => exercised === false).map(({ cause }) => cause);
+  const untested = `${idle.length} of ${crashes.length} faults caused no redelivery (${[...new Set(idle)].join(', ')})`;
   const totals = [
     `${appliedTwice} applied twice${claims === undefined || appliedTwice === 0 ? '' : ` (${claims.interrupted} after an interruption)`}`,
     `${lost} lost`,
@@ -144,6 +155,7 @@ function summarize({ design, crashes, control, practices = [], scaled, seed }: D
   return [
     paragraph(`Design: ${name}.`),
     paragraph(`Result: ${totals.join(', ')}.`, true),
+    ...(idle.length > 0 ? [paragraph(`Not exercised: ${untested}. Increase --rate.`)] : []),
     ...(design.refused > 0 ? [paragraph(`Skipped deliveries: ${printReasons(crashes)}.`)] : []),
     ...(claims === undefined ? [] : describeClaims(claims)),
     ...list('Practices that the consumers followed:', listPractices(true)),
@@ -167,11 +179,13 @@ function renderMarkdown(document: DrillDocument): string {
       { head: 'cause', align: 'left' },
       ...columns.map(([head]) => ({ head, align: 'right' }) as const),
       { head: 'reasons for skipping', align: 'left' },
+      { head: 'result', align: 'left' },
     ],
     rows: document.crashes.map((crash) => [
       crash.cause,
       ...columns.map(([, field]) => crash[field].toLocaleString('en')),
       printReasons([crash]),
+      judgeCrash(crash),
     ]),
   };
   return markdownSections('Drill', [
@@ -184,9 +198,9 @@ function renderMarkdown(document: DrillDocument): string {
 function renderTestReport({ crashes, control, design }: DrillDocument): string {
   const faults = crashes.map((crash, index): JunitCase => ({
     name: `${index + 1}: ${crash.cause}`,
-    outcome: hasFailed(crash) ? 'failure' : 'passed',
+    outcome: results[judgeCrash(crash)].outcome,
     type: crash.cause,
-    text: columns.map(([head, field]) => `${head} ${crash[field]}`).join(', '),
+    text: `${judgeCrash(crash)}: ${columns.map(([head, field]) => `${head} ${crash[field]}`).join(', ')}`,
   }));
   const comparisons = control.causes.map((cause): JunitCase => {
     const planned = cause.planned === undefined ? '' : `, plan ${round(cause.planned)}`;

@@ -93,15 +93,14 @@ const takeoverSeconds = 15;
 /** Injects the scenario's fault into the victim, and lets the successor take over. */
 async function injectFault(
   supervisor: Supervisor,
-  { fault, application, queue, takeoverDelay = 0, duration = 0, consumerTimeout }: Scenario,
+  { fault, hitsMessage, application, queue, takeoverDelay = 0, duration = 0, consumerTimeout }: Scenario,
   victim: ConsumerProcess,
   successor: ConsumerProcess | undefined,
 ): Promise<void> {
   if (fault === 'none') return;
-  // A consumer with claims or a deliberate mistake (a deviation) is vulnerable for milliseconds between two of its
-  // steps. A short drill would miss that gap, so `hold` stops the victim in the middle of a message until `release`.
-  const hasGap = application.deviations.length > 0 || application.claims !== undefined;
-  const holds = fault === 'stall' || fault === 'rewind' || hasGap;
+  // A consumer is vulnerable for milliseconds between two of its steps. A short drill would miss that gap, so `hold`
+  // stops the victim in the middle of a message until `release`.
+  const holds = fault === 'stall' || fault === 'rewind' || hitsMessage === true;
   if (holds) await supervisor.perform([victim], 'hold');
 
   if (fault === 'rewind') await supervisor.perform([victim], 'rewind');

@@ -37,6 +37,8 @@ export interface Scenario {
   /** Every nth message is sent twice. */
   readonly resendEvery?: number;
   readonly fault: Fault;
+  /** The fault waits for a message in progress. Otherwise it falls between two messages, unless the load is heavy. */
+  readonly hitsMessage?: true;
   /** How many times in a row the fault is injected. */
   readonly repetitions: number;
   readonly trigger: FaultTrigger;

@@ -127,7 +127,7 @@ export function scheduleDrill(request: DrillRequest): Schedule {
     cause,
     expectation: causes[cause].expect(environment),
     control: createScenario(cause, samples),
-    design: createScenario(cause, faults),
+    design: { ...createScenario(cause, faults), hitsMessage: true as const },
   }));
   return { trials, scaled };
 }

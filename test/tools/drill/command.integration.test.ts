@@ -84,6 +84,18 @@ describe.concurrent('drill', { timeout: 300_000 }, () => {
     expect(document.crashes.flatMap(({ reasons }) => Object.keys(reasons))).toContain('marker stands');
   });
 
+  test('times each fault so that the design must skip a duplicate', async () => {
+    const { database } = await createRole('CREATE');
+    const flags = { preset: 'rabbitmq-to-postgres', cause: 'kill,cut', crashes: 4, rate: '32/s' };
+    const { crashes } = await runPassingDrill({ ...flags, broker: services.rabbitmq, database });
+    expect(crashes.map(({ exercised, refused }) => exercised === true && refused > 0)).toEqual([
+      true,
+      true,
+      true,
+      true,
+    ]);
+  });
+
   test('exits with 1 for a marker that is written after the effect', async () => {
     const { database } = await createRole('CREATE');
     const flags = {

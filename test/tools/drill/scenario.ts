@@ -75,6 +75,8 @@ export async function runTestScenario({
         trigger: { seconds: 1 },
         idleTimeout: 30,
         seed: 16,
+        // Tests that count the redeliveries of a correct design need faults at arbitrary moments.
+        ...((claims !== undefined || application.deviations.length > 0) && { hitsMessage: true }),
         ...overrides,
       };
       const result = await runScenario(space, scenario);

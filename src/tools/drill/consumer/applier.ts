@@ -93,18 +93,17 @@ export class Applier {
   async #apply(delivery: Delivery, hooks: Hooks): Promise<ApplyResult> {
     const { application } = this.#config;
     const { offsets, claims } = application;
-    const { work, crashPoint } = hooks;
     const values = { ...this.#constants, account: delivery.message, ...this.#createKey(delivery) };
     if (claims !== undefined) {
       const attempt = { ...values, claim_token: this.#encode('uuid', randomUUID()) };
       return { outcome: await applyClaimed(this.#pool, claims, application.transaction, attempt, hooks) };
     }
-    if (!(await work())) {
+    if (!(await hooks.work())) {
       await this.#skip(delivery);
       return { outcome: 'failed' };
     }
     if (offsets === undefined || delivery.position === undefined) {
-      return { outcome: await applyMessage(this.#pool, application, values, crashPoint) };
+      return { outcome: await applyMessage(this.#pool, application, values, hooks) };
     }
     const { partition, offset } = delivery.position;
     const cursor = await this.#loadCursor(offsets, partition);
@@ -121,7 +120,7 @@ export class Applier {
       this.#pool,
       application,
       { ...values, ...buildOffsetParameters(offsets, partition, offset, previous) },
-      crashPoint,
+      hooks,
     );
     if (outcome !== 'another owner') {
       cursor.applied = offset;

@@ -27,6 +27,8 @@ export interface HandlerSettings {
   readonly ack: AckPolicy;
   /** Every nth message fails once, before anything is written. */
   readonly failEvery?: number;
+  /** A held message waits between its commit and its acknowledgement, instead of before its transaction. */
+  readonly holdsAfterCommit?: true;
 }
 
 /**

@@ -13,6 +13,7 @@ export interface Hooks {
    * after it, where a crash risks a duplicate.
    */
   readonly crashesBeforeEffect: boolean;
+  readonly holdsAfterCommit: boolean;
   /** Records what happened to the claim, such as a wait or a takeover, for the drill's results. */
   readonly record: (event: ClaimEvent) => void;
   /** Whether another worker has taken over the expired claim on this message. */

@@ -158,7 +158,7 @@ export class LaneConsumer {
   }
 
   #createHooks(delivery: Delivery): Hooks {
-    const { ledger } = this.#context;
+    const { config, ledger } = this.#context;
     const { lane } = this.#lane;
     return {
       work: async () => {
@@ -167,6 +167,7 @@ export class LaneConsumer {
       },
       crashPoint: () => this.#passCrashPoint(),
       crashesBeforeEffect: lane % 2 === 1,
+      holdsAfterCommit: config.handler.holdsAfterCommit === true,
       record: (event) => ledger.addClaimEvent(lane, delivery, event),
       wasTakenOver: () => ledger.hasTakeover(delivery),
     };

@@ -5,6 +5,7 @@ import { type ApplicationStatement, bindValues } from '../../../ddl/script.ts';
 import type { Session } from '../databases/database.ts';
 import type { SkipReason } from '../ledger.ts';
 import type { Application } from './config.ts';
+import type { Hooks } from './hooks.ts';
 import type { Pool } from './pool.ts';
 
 export type ApplyOutcome = 'applied' | SkipReason;
@@ -70,12 +71,13 @@ async function runStatements(
  * Applies one message with the transaction that `dedup-planner ddl` generates. `deviations` reproduce unsafe practices
  * that the profile states, such as committing the marker (the dedup key or offset) before or after the effect.
  * `crashPoint` is awaited where a fault does the most harm: between the two commits, or else before the transaction.
+ * A killed consumer never resumes, so it leaves a duplicate only if it has committed (`holdsAfterCommit`).
  */
 export async function applyMessage(
   pool: Pool,
   { transaction, ensure, deviations }: Application,
   values: Values,
-  crashPoint: () => Promise<void>,
+  { crashPoint, holdsAfterCommit }: Hooks,
 ): Promise<ApplyOutcome> {
   const guards = deviations.includes('no-fence') ? ['remember'] : ['advance', 'remember'];
   const run = (statements: readonly ApplicationStatement[], checked = guards): Promise<ApplyOutcome> =>
@@ -98,7 +100,8 @@ export async function applyMessage(
   const checked = looksUpFirst ? [] : guards;
   const splitSteps = (): readonly (readonly ApplicationStatement[])[] => {
     if (deviations.includes('marker-before')) return [marker, effect];
-    return deviations.includes('marker-after') ? [effect, marker] : [[], transaction];
+    if (deviations.includes('marker-after')) return [effect, marker];
+    return holdsAfterCommit && !deviations.includes('early-ack') ? [transaction, []] : [[], transaction];
   };
   const [first = [], second = []] = splitSteps();
   const outcome = first.length === 0 ? 'applied' : await run(first, checked);
