@@ -31,7 +31,7 @@ const readDesignName = ({ profile: { inputs } }: Protection): unknown =>
  * (`relative`), such as incrementing a counter.
  */
 const wronglyAssumesIdempotence = (protection: Protection): boolean =>
-  protection.guarantee === 'full' &&
+  protection.guarantee !== 'none' &&
   designOf(protection).hasIdempotentEffect === true &&
   protection.profile.inputs.get('effect.kind')?.value === 'relative';
 

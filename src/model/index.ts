@@ -165,7 +165,7 @@ export { describeBatch, describeShards } from './recommend/parameters.ts';
 export { configure } from './recommend/decision.ts';
 export { restate } from './recommend/restate.ts';
 export { findWindowDesign } from './rules/scope.ts';
-export { guarantees } from './recommend/guarantee.ts';
+export { guarantees, losesWritesInFailover } from './recommend/guarantee.ts';
 export { describeTableConditions, isKept } from './recommend/review.ts';
 export type * from './results/bill.ts';
 export type * from './results/named-design.ts';

@@ -13,7 +13,7 @@ import { contextOf, evaluateProfile } from '../evaluation/evaluation.ts';
 import { isStated, isUnknown, isUnlimited, type Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
 import { failsAt } from '../recommend/criteria.ts';
-import { weaknessOf, guaranteeHandler, guarantees } from '../recommend/guarantee.ts';
+import { weaknessOf, guaranteeHandler, guarantees, losesWritesInFailover } from '../recommend/guarantee.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Guarantee, Protection, ProtectionSummary } from '../results/protection.ts';
 import type { Requirement } from '../results/verdict.ts';
@@ -45,7 +45,12 @@ export function assessProtection({ profile, selected: { key }, verdict }: Assess
     profile,
     key,
     guarantee: guaranteeHandler(context, design),
-    weakness: Math.max(weaknessOf(context, design), guarantees.indexOf(guaranteeSecondEffect(profile, design))),
+    weakness: Math.max(
+      weaknessOf(context, design),
+      guarantees.indexOf(guaranteeSecondEffect(profile, design)),
+      // Ahead of claims and separate keys, which any crash of a consumer exposes.
+      losesWritesInFailover(profile, design) ? 0.1 : 0,
+    ),
     ignored: toleratesDuplicates(profile) ? [] : listIgnored(design),
     risks: listRisks(context, design, requirements),
     uncovered: late.length > 0 ? late : [findAssumedResend(context, design) ?? []].flat(),

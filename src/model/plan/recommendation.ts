@@ -7,7 +7,7 @@ import { repeatsLaterCall } from '../designs/second-effect.ts';
 import { applies, choice, findOwningLibrary } from '../inputs/profile.ts';
 import { listPlaceholders } from '../inputs/template.ts';
 import { suitsLibrary } from '../recommend/criteria.ts';
-import { guaranteeHandler } from '../recommend/guarantee.ts';
+import { guaranteeHandler, losesWritesInFailover } from '../recommend/guarantee.ts';
 import type { FlipPoint, Recommendation } from '../results/plan.ts';
 import type { Requirement } from '../results/verdict.ts';
 import { explainDesign } from './rationale.ts';
@@ -39,6 +39,10 @@ export function recommend(
       ...when(
         repeatsLaterCall(profile) && !hasTable(design, 'claims'),
         `A crash or a timeout between the ${findLaterCall(profile)} and its mark, which repeats it.`,
+      ),
+      ...when(
+        losesWritesInFailover(profile, design),
+        'A failover of the database, which loses recent writes. The source cannot replay their messages.',
       ),
     ],
   };

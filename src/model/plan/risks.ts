@@ -7,7 +7,7 @@ import { repeatsLaterCall } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { flag, type Profile } from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
-import { unhandledCauses } from '../recommend/guarantee.ts';
+import { unhandledCauses, losesWritesInFailover } from '../recommend/guarantee.ts';
 import type { Risk } from '../results/protection.ts';
 import type { Requirement } from '../results/verdict.ts';
 import { findRisk } from '../rules/catalogue.ts';
@@ -71,7 +71,10 @@ export function listRisks(
       ...(level === 'failure' && !risk.isIncident && { failure: rule }),
     };
   });
-  const ofQueue = skipsDeadLetters(context.profile) ? [measure(readRisk('no-delivery-limit'), false)] : [];
+  const ofQueue = [
+    ...(skipsDeadLetters(context.profile) ? [readRisk('no-delivery-limit')] : []),
+    ...(losesWritesInFailover(context.profile, design) ? [readRisk('failover-loses')] : []),
+  ].map((risk) => measure(risk, false));
   const byId = new Map<string, Risk>();
   for (const risk of [...ofDesign, ...ofQueue, ...ofVerdict]) {
     const { rules = [], failure } = byId.get(risk.id) ?? {};

@@ -1,4 +1,5 @@
 import type { DuplicateCause } from '../delivery/delays.ts';
+import { isQueue } from '../delivery/deliveries.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { removesRetries } from '../delivery/retries.ts';
@@ -6,8 +7,9 @@ import { hasProviderKey } from '../designs/condition.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { guaranteeSecondEffect } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
+import { classifyEffect } from '../inputs/effect.ts';
 import { memoizeBy } from '../inputs/memoize.ts';
-import type { Profile } from '../inputs/profile.ts';
+import { choice, flag, type Profile, readOptionalChoice } from '../inputs/profile.ts';
 import type { Guarantee } from '../results/protection.ts';
 
 /** From the strongest to the weakest. */
@@ -45,10 +47,29 @@ const findGuarantee = memoizeBy((profile, design: Design): Guarantee => {
   return hasSeparateKeys(profile, design) ? 'separate-store' : 'full';
 });
 
-/** The guarantee of the handler's less protected effect, which is the one that a plan reports. */
+/**
+ * Whether a failover of the handler's database loses writes whose messages the source cannot replay. No design prevents
+ * that, so it lowers the reported guarantee, but plays no part in the choice of a design.
+ */
+export function losesWritesInFailover(profile: Profile, _design: Design): boolean {
+  const [requires, replay] = [profile.systems?.effect?.requires ?? [], 'replay-after-failover'];
+  return (
+    requires.some(({ id }) => id === replay) &&
+    !requires.some(({ replaces }) => replaces?.includes(replay)) &&
+    [choice(profile, 'effect.kind'), readOptionalChoice(profile, 'effect.then')]
+      .map(classifyEffect)
+      .includes('write') &&
+    choice(profile, 'effect.harm') !== 'none' &&
+    isQueue(profile) &&
+    flag(profile, 'source.retainsAcknowledged') !== true
+  );
+}
+
+/** The weakest guarantee of the handler's effects and of their database, which is the one that a plan reports. */
 export function guaranteeHandler(context: DesignContext, design: Design): Guarantee {
-  const both = [guaranteeOf(context, design), guaranteeSecondEffect(context.profile, design)];
-  return guarantees.findLast((each) => both.includes(each)) ?? 'none';
+  const all = [guaranteeOf(context, design), guaranteeSecondEffect(context.profile, design)];
+  if (losesWritesInFailover(context.profile, design)) all.push('separate-store');
+  return guarantees.findLast((each) => all.includes(each)) ?? 'none';
 }
 
 /**

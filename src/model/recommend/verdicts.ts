@@ -15,7 +15,7 @@ import { designParts } from '../results/design.ts';
 import type { DesignVerdict, Rejection } from '../results/plan.ts';
 import { type CheckedDesign, describeUnmet, residualOf } from './criteria.ts';
 import { checkDesign } from './ranking.ts';
-import { guaranteeHandler } from './guarantee.ts';
+import { guaranteeHandler, losesWritesInFailover } from './guarantee.ts';
 import { compareWith } from './review.ts';
 
 /** Judges and ranks the designs. The recommended one comes first; `sortKey` gives the order of the others. */
@@ -56,7 +56,9 @@ function verdictOf(
     design: (rejection === undefined ? nameChoice(design) : nameRival(design)) ?? null,
     parts,
     name,
-    uncovered: describeGaps(context.profile, design),
+    uncovered:
+      describeGaps(context.profile, design) +
+      (losesWritesInFailover(context.profile, design) ? '; writes that a failover loses' : ''),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
     possible,

@@ -5,7 +5,7 @@ import { described, number, type Shape, texts } from './fields.ts';
 /**
  * How well a design protects the effect from duplicates.
  * - `full`: as well as the effect needs.
- * - `separate-store`: except when the consumer crashes between writing the dedup key and applying the effect.
+ * - `separate-store`: except in a crash between two writes that do not commit together, or a failover that loses writes.
  * - `partial`: from redeliveries, but not from every resend.
  * - `reconciled`: repeated effects are undone afterwards.
  * - `none`: not at all.

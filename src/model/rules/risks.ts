@@ -43,6 +43,7 @@ const declared = {
   'early-commit': { text: 'a crash can skip a record that is not processed yet' },
   'endless-retries': { text: 'unlimited retries outlast the window', isIncident: true },
   eviction: { text: 'the store evicts keys' },
+  'failover-loses': { text: 'a failover of the database loses acknowledged messages', isIncident: true },
   'false-positives': { text: 'false positives of the filter drop messages' },
   'full-queue': {
     text: 'a full queue drops messages',

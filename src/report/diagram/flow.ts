@@ -17,6 +17,7 @@ import {
   nameEffect,
   repeatsLaterCall,
   writeJoinsCompletion,
+  losesWritesInFailover,
 } from '../../model/index.ts';
 import { readOptionalChoice, isDefault, sentenceCase } from '../../model/inputs.ts';
 import { amountOf, joinWithCommas, type Text, type Tone } from '../content.ts';
@@ -157,7 +158,9 @@ function describeRemoval(plan: Plan, verdict: DesignVerdict, figure: string): Ho
   const removers = omitUndefined(
     (design.components ?? [design]).map(({ name, passes }) => nameRemover(plan, name, passes?.[cause])),
   );
-  if (removers.length === 0) return { tone: verdict.guarantee === 'full' ? 'info' : 'failure', text: 'Not removed' };
+  const isHarmless =
+    verdict.guarantee === 'full' || (verdict.guarantee === 'separate-store' && design.tables.length === 0);
+  if (removers.length === 0) return { tone: isHarmless ? 'info' : 'failure', text: 'Not removed' };
   const missed = amountOf(plan, (cause === 'redelivery' ? verdict.figures.hop2Left : verdict.figures.hop1Left) ?? '');
   const mayExpire = design.passes?.[cause] !== 'none' && (missed?.value ?? 0) > 0;
   const verb = design.hasIdempotentEffect === true ? 'Made harmless by ' : 'Removed by ';
@@ -183,7 +186,7 @@ function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
   const missed = countMissed(plan, verdict);
   // If the rate of a cause is unknown, 0 follows from the design's conditions and was not counted, so it is put in
   // words.
-  const isInferred = missed?.value === 0 && plan.unknownCauses.length > 0 && qualifyMissed(verdict).length === 0;
+  const isInferred = missed?.value === 0 && plan.unknownCauses.length > 0 && qualifyMissed(plan, verdict).length === 0;
   return {
     title: 'Missed duplicates',
     total:
@@ -191,7 +194,7 @@ function describeOutcome(plan: Plan, verdict: DesignVerdict): Hop {
         ? 'unknown'
         : isInferred
           ? 'none, if the conditions hold'
-          : [missed, ...qualifyMissed(verdict)],
+          : [missed, ...qualifyMissed(plan, verdict)],
     notes: omitUndefined([...unmet, describeRisk(plan, verdict), { text: `Not covered: ${verdict.uncovered}.` }]),
   };
 }
@@ -209,6 +212,8 @@ function describeRisk(plan: Plan, verdict: DesignVerdict): HopNote | undefined {
   const call = repeatsLaterCall(plan.profile) && findLaterCall(plan.profile);
   if (call && !hasSeparateKeys(plan.profile, designOf(verdict)))
     return { tone: 'warning', text: `A ${call} that a crash interrupts is repeated` };
+  if (losesWritesInFailover(plan.profile, designOf(verdict)) && !hasSeparateKeys(plan.profile, designOf(verdict)))
+    return { tone: 'warning', text: 'A failover loses recent writes' };
   if (verdict.guarantee === 'separate-store') {
     const store = fillTemplate(storeName(plan.profile), plan);
     return { tone: 'warning', text: `Keys in ${store} commit separately, so a crash can lose or repeat a message` };

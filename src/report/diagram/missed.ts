@@ -6,6 +6,8 @@ import {
   hasTable,
   listCountedDelays,
   type Plan,
+  hasSecondEffect,
+  hasSeparateKeys,
 } from '../../model/index.ts';
 import { type Amount, amountOf } from '../content.ts';
 import { omitUndefined } from '../template.ts';
@@ -24,12 +26,16 @@ export const isFailing = ({ findings }: Plan, { key, conditions }: DesignVerdict
   conditions.some(({ holds }) => holds === false) ||
   findings.some(({ level, concerns }) => level === 'failure' && (concerns?.key ?? key) === key);
 
+/** A failover also gives the guarantee `separate-store`, but it loses a key with its write, and so repeats nothing. */
+const commitsSeparately = ({ profile }: Plan, { key, guarantee }: DesignVerdict): boolean =>
+  guarantee === 'separate-store' && (hasSeparateKeys(profile, designOf({ key })) || hasSecondEffect(profile));
+
 /**
  * A suffix for the count of missed duplicates. If keys commit separately from the effect, a crash can lose or repeat a
  * message, and only designs with claims include that in their count.
  */
-export const qualifyMissed = ({ key, guarantee }: DesignVerdict): readonly string[] =>
-  guarantee === 'separate-store' && !hasTable(designOf({ key }), 'claims') ? [' without a crash'] : [];
+export const qualifyMissed = (plan: Plan, verdict: DesignVerdict): readonly string[] =>
+  commitsSeparately(plan, verdict) && !hasTable(designOf(verdict), 'claims') ? [' without a crash'] : [];
 
 /**
  * Whether the design removes every duplicate of a cause; `passes` says which ones it lets through. As in the design's
@@ -62,7 +68,7 @@ export function countMissed(plan: Plan, verdict: DesignVerdict): Amount | undefi
     (passes !== undefined && uncounted.every((figure) => removesCause(plan, passes, classifyCause(figure))));
   // With an uncounted cause, two kinds of design must not report 0: one whose keys commit separately, where a
   // redelivery can repeat an interrupted effect, and reconciliation, which undoes repeats instead of preventing them.
-  const isSeparate = guarantee === 'separate-store' || hasTable(designOf({ key }), 'claims');
+  const isSeparate = commitsSeparately(plan, verdict) || hasTable(designOf({ key }), 'claims');
   const repeatsUnknown = uncounted.some(
     (figure) => guarantee === 'reconciled' || (isSeparate && classifyCause(figure) === 'redelivery'),
   );
