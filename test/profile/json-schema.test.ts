@@ -48,13 +48,14 @@ describe('the JSON Schema of a profile', () => {
     const part = schemaAt(schema, path);
     expect(part?.['title']).toBe(declaration.label);
     expect(String(part?.['description'])).toContain(declaration.note);
-    if ('default' in declaration)
+    if (path === 'effect.kind') expect(part?.['default']).toBe('update');
+    else if ('default' in declaration)
       expect(part?.['default']).toBe(declaration.defaultVaries ? undefined : declaration.default);
     // An effect may also be a list of its choices.
     if (declaration.kind === 'choice')
       expect(part).toHaveProperty(path === 'effect.kind' ? 'anyOf.0.enum' : 'enum', [
         ...declaration.choices,
-        ...(path === 'design' ? ['inbox', 'offsets', 'none', 'unique-key', 'upsert'] : []),
+        ...Object.keys(declaration.synonyms ?? {}),
       ]);
     if (declaration.kind === 'quantity') expect(part?.['examples']).toEqual([declaration.example]);
   });
