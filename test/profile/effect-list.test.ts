@@ -53,7 +53,7 @@ describe('a list of effects', () => {
 
   it('names a flag that is overridden, and none that is added to', async () => {
     expect((await run('', '--effect update --effect email --effect insert')).stderr).toBe(
-      '--effect append overrides --effect relative\n',
+      '--effect insert overrides --effect update\n',
     );
   });
 
@@ -67,7 +67,7 @@ describe('a list of effects', () => {
     ['', '--effect insert,email,publish', /several calls or publishes/],
     ['', '--effect none,email', /State it alone/],
     ['', '--effect insert,emial', /did you mean email/],
-    ['effect: [insert, email]', '--set effect.kind=external-call', /the first effect is external-call/],
+    ['effect: [insert, email]', '--set effect.kind=external-call', /the first effect is call/],
   ])('%j with the flags %j is rejected', async (profile, flags, message) => {
     const { code, stdout, stderr } = await run(profile, flags);
     expect([code, stdout + stderr]).toEqual([2, expect.stringMatching(message)]);

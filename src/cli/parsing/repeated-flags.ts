@@ -1,4 +1,5 @@
 import { sanitizeLine } from '../../errors/input-error.ts';
+import { printChoice } from '../../model/inputs.ts';
 import type { FlagValue } from '../../profile/index.ts';
 import { findShortName, resolveKey, type SourceKind } from '../../profile/short-names.ts';
 import { resolveAssignment } from '../../profile/short-values.ts';
@@ -46,6 +47,6 @@ function resolveInput(flag: FlagValue, kind: SourceKind): Pick<FlagValue, 'path'
 }
 
 function printFlag({ flag, path, text, setting = { name: path, text } }: FlagValue): string {
-  const argument = flag === '--set' || flag === '--vary' ? `${setting.name}=${setting.text}` : text;
-  return `${flag} ${argument}`;
+  if (flag === '--set' || flag === '--vary') return `${flag} ${setting.name}=${setting.text}`;
+  return `${flag} ${printChoice(resolveKey(path), text)}`;
 }

@@ -41,7 +41,7 @@ test('nine questions give a profile and end with its plan', async () => {
     name: 'service',
     design: 'inbox-table',
     source: 'sqs-standard',
-    effect: 'relative',
+    effect: 'update',
     database: 'dynamodb',
     impact: 'financial',
     throughput: '20000/s',
@@ -105,7 +105,7 @@ test.each([
     expect(written).toEqual({
       name: 'service',
       source: 'webhook',
-      effect: 'external-call',
+      effect: 'call',
       impact: 'financial',
       store: 'postgres',
       ...effect,
@@ -299,7 +299,7 @@ test.each(['kafka', 'kinesis'])(
     expect(written).toEqual({
       name: 'service',
       source: expect.any(String),
-      effect: 'relative',
+      effect: 'update',
       database: 'postgres',
       impact: 'financial',
     });

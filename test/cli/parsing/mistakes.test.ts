@@ -51,7 +51,7 @@ test.each([
 test.each([
   ['inbox: {window: forever}', 'window: forever'],
   ['effect: stripe', 'database: stripe'],
-  ['effect: {kind: email}', '"external-call"'],
+  ['effect: {kind: emial}', '"call"'],
   ['outbox: {instances: 2}', 'outbox.relays'],
 ])('in a profile, %s suggests %s', (text, suggestion) => {
   expect(faultsOf(text)[0]?.suggestion).toBe(suggestion);

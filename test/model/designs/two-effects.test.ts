@@ -221,7 +221,7 @@ describe('both effects in other commands', () => {
   });
 
   it('keeps the second effect in the flag of a fix', async () => {
-    expect(await print(`${sqs} --effect upsert,email`)).toContain("--effect 'versioned,external-call'");
+    expect(await print(`${sqs} --effect upsert,email`)).toContain("--effect 'versioned,call'");
   });
 
   it.each([
