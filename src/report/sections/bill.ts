@@ -1,5 +1,4 @@
 import {
-  chooseHeadline,
   type CostEstimate,
   findBaseBill,
   findStatedNode,
@@ -57,8 +56,7 @@ export function describeBill(plan: Plan): readonly string[] {
   const { cost } = plan;
   if (cost === undefined) return [];
   const { unpriced } = cost.parts;
-  const price = chooseHeadline(plan, cost);
-  if (unpriced !== undefined && price === null) {
+  if (unpriced !== undefined && cost.monthly === null) {
     const { reason, fix } = unpriced;
     return omitUndefined([reason.startsWith(cost.service) ? reason : sentenceCase(reason), fix]).map((each) =>
       shortenPaths(each),
