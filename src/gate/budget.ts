@@ -184,17 +184,22 @@ function findBound(
     : undefined;
 }
 
+/** The added cost is the difference of two bills and can be cents, of which a percentage says nothing. */
+const defaultFloors: ReadonlyMap<string, string> = new Map([
+  ['cost', '10 USD'],
+  ['cost.monthly', '10 USD'],
+]);
+
 function buildBaselineBudget(
   node: MathNode,
-  { baseline, floor }: { readonly baseline: string; readonly floor: string | undefined },
+  { baseline, floor: statedFloor }: { readonly baseline: string; readonly floor: string | undefined },
   measured: ComparisonSide,
   commonFields: Pick<Budget, 'level' | 'message' | 'origin' | 'quantities'>,
   operands: ParsedExpression['operands'],
 ): Budget {
-  const limit = {
-    ...readBaselineLimit(baseline, measured.unit),
-    ...(floor !== undefined && { floor: readFloor(floor, measured.unit) }),
-  };
+  const change = readBaselineLimit(baseline, measured.unit);
+  const floor = statedFloor ?? (change.kind === 'relative' ? defaultFloors.get(measured.text) : undefined);
+  const limit = { ...change, ...(floor !== undefined && { floor: readFloor(floor, measured.unit) }) };
   const expression = `${measured.text} within ${limit.written}${floor === undefined ? '' : ` or ${floor.trim()}`} of the baseline`;
   return {
     ...commonFields,

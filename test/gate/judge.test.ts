@@ -194,8 +194,23 @@ describe('a change that is small in absolute terms but large as a percentage', (
   it.each([
     [0.019, 'met'],
     [0.021, 'broken'],
-  ])('from one cent to %d USD is %s', (cost, outcome) => {
-    const [head, base] = [figures({ 'cost.monthly': cost }), before({ 'cost.monthly': 0.01 })];
-    expect(verdictOf('cost.monthly', head, base, '+10%').outcome).toBe(outcome);
+  ])('from a share of one cent to %d USD is %s', (cost, outcome) => {
+    const [head, base] = [figures({ 'cost.usageMonthly': cost }), before({ 'cost.usageMonthly': 0.01 })];
+    expect(verdictOf('cost.usageMonthly', head, base, '+10%').outcome).toBe(outcome);
+  });
+
+  describe.each(['cost', 'cost.monthly'])('of %s', (id) => {
+    it.each([
+      [0, 9.99, { baseline: '+10%' }, 'met'],
+      [1, 11.01, { baseline: '+10%' }, 'broken'],
+      [12, 2.01, { baseline: '±10%' }, 'met'],
+      [200, 219, { baseline: '+10%' }, 'met'],
+      [200, 221, { baseline: '+10%' }, 'broken'],
+      [1, 4, { baseline: '+2 USD' }, 'broken'],
+      [1, 4, { baseline: '+10%', floor: '2 USD' }, 'broken'],
+    ])('from %d to %d USD under %o is %s', (was, is, limit, outcome) => {
+      const gate = judgeBudgets(budgetsOf(id, limit), figures({ [id]: is }), before({ [id]: was }));
+      expect(gate.budgets).toMatchObject([{ outcome }]);
+    });
   });
 });
