@@ -96,7 +96,6 @@ export function buildFleetRow(
       name: plan.selected.name,
       headline: readHeadline(plan),
       results: readResults(plan),
-      addedCost: plan.figures.get('cost.monthly'),
     },
   };
 }

@@ -1,5 +1,4 @@
 import {
-  chooseComparedMetric,
   type DesignSummary,
   type InputChange,
   isOfRule,
@@ -31,7 +30,6 @@ export function compareVersions(
   const [before, after] = [base, head].map((side) => (side?.profile === undefined ? undefined : side));
   const { came, went } = compareFindings(base ?? { findings: [] }, head ?? { findings: [] });
   const [oldPrices, newPrices] = [before?.profile.priceFile?.text, after?.profile.priceFile?.text];
-  const sides = [before, after].filter((side) => side !== undefined);
   // Configuration edits that neither plan reflects, such as an edit to a setting that the planner cannot read.
   const unseen = before && after ? listUnseenEdits(before.profile, after.profile) : [];
   const change: ProfileChange = {
@@ -42,8 +40,8 @@ export function compareVersions(
     inputs: before && after ? locateChanges(before.profile, after.profile) : [],
     ...(unseen.length > 0 && { unseen }),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
-    ...(before && { base: summarizeDesign(before, chooseComparedMetric(before, sides)) }),
-    ...(after && { head: summarizeDesign(after, chooseComparedMetric(after, sides)) }),
+    ...(before && { base: summarizeDesign(before) }),
+    ...(after && { head: summarizeDesign(after) }),
     ...(renamedFrom !== undefined && { renamedFrom }),
   };
   return change.inputs.length > 0 || affectsPlan(change) ? change : undefined;
@@ -82,19 +80,14 @@ export const affectsPlan = ({ status, renamedFrom, findings, inputs, unseen, bas
   inputs.some(isPlanInput) ||
   describeOutcome(base) !== describeOutcome(head);
 
-const describeOutcome = ({ selected, results, headlineCost, protection }: DesignSummary = {}): string =>
-  JSON.stringify([selected?.name, results?.size?.value, headlineCost, protection]);
+const describeOutcome = ({ selected, results, protection }: DesignSummary = {}): string =>
+  JSON.stringify([selected?.name, results?.size?.value, results?.cost?.value, protection]);
 
-function summarizeDesign(
-  { selected, figures, protection, headline, results }: PlanSnapshot,
-  comparedCostMetric: string,
-): DesignSummary {
-  const headlineCost = figures.get(comparedCostMetric)?.value;
+function summarizeDesign({ selected, protection, headline, results }: PlanSnapshot): DesignSummary {
   return {
     selected,
     ...(headline && { headline }),
     ...(results && { results }),
-    ...(headlineCost !== undefined && { headlineCost }),
     ...(protection && { protection: summarizeProtection(protection) }),
   };
 }

@@ -40,6 +40,7 @@ import { readMultiple } from '../profile/preset-capacities.ts';
 import { findSystem } from '../systems/index.ts';
 import { isUnit } from '../units/index.ts';
 import { version as currentVersion } from '../version.ts';
+import { migrateFigures } from './saved-figures.ts';
 import { migratePlan } from './saved-plan-v1.ts';
 import { renewPresets } from './saved-presets.ts';
 import { findInvalidValue } from './saved-values.ts';
@@ -61,17 +62,19 @@ export function readSavedPlan(text: string): SavedResult<SavedPlan> | undefined 
   const problem = findInvalidValue(document);
   if (problem !== undefined)
     return { ok: false, message: `invalid saved plan: ${problem}`, expected: 'an unmodified JSON plan' };
-  const { version, figures, recommendation, assessment, findings, accepted } = document;
+  const { version, recommendation, assessment, findings, accepted } = document;
   const profile = restoreProfile(document);
   const currentPlan = planAgain(profile, ['cost.prices']) ?? planAgain(profile, priceInputs);
-  // Keep the cloud service's pricing, because its instance types decide which saved cost metric is reported as `cost`.
+  // Keep the cloud service's pricing, because prices can decide which design is recommended.
   const pricing = currentPlan?.profile.pricing;
   const saved = {
     profile:
       currentPlan === undefined
         ? profile
         : { ...withDeclaredDefaults(profile, currentPlan.profile), ...(pricing && { pricing }) },
-    figures: new Map(Object.entries(figures).map(([id, figure]) => [id, toSnapshotFigure(id, figure)])),
+    figures: new Map(
+      Object.entries(migrateFigures(document)).map(([id, figure]) => [id, toSnapshotFigure(id, figure)]),
+    ),
   };
   // Use the current names of the designs, so that a design that a release renamed does not appear as a change.
   const selected = findDesign(profile, assessment);

@@ -4,7 +4,7 @@ export { declareStoreLoad } from './capacity/load-figures.ts';
 export { findTargetUtilization, holdsEffect } from './capacity/load.ts';
 export { statesDatabase } from './capacity/machines.ts';
 export { declareBill } from './cost/billing-figures.ts';
-export { chooseComparedMetric, chooseHeadline, findStatedNode, headlineMetric, sharesCache } from './cost/headline.ts';
+export { findStatedNode, sharesCache } from './cost/shared-cache.ts';
 export { buildCatalog } from './cost/catalog.ts';
 export { excludesStore, findProductService, findServiceFor, selectService } from './cost/services.ts';
 export {

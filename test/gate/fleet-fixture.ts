@@ -35,7 +35,6 @@ export function row(profile: string, given: Partial<FleetRow> = {}): FleetRow {
       name: 'stored position',
       headline: { design: 'stored offsets', ...results },
       results,
-      addedCost: undefined,
     },
     protection: { guarantee: 'full', atRisk: 0 },
     findings: [],

@@ -30,11 +30,12 @@ function billWriteUnits(unit: string, note: string, monthly: (perSecond: string)
       quantity: monthly(effectWriteUnits),
       unit,
       price: 'price.writes',
-      note: "Joining a transaction doubles the effect's own writes. This is not part of cost.monthly.",
+      note: "Joining a transaction doubles the effect's own writes.",
     },
     figures: { 'cost.existingReads': step('existing reads in a month', '1', monthly(existingOperations)) },
     // The surcharge equals the ordinary price of the effect's writes.
-    total: `cost.monthly + 2 * cost.effectSurcharge + ${existingGiB} * price.storage + ${chargeFor('cost.existingReads', 'price.reads')}`,
+    total: `cost.monthly + cost.effectSurcharge + ${existingGiB} * price.storage + ${chargeFor('cost.existingReads', 'price.reads')}`,
+    usage: () => 'cost.storage + cost.writes',
   };
 }
 
@@ -130,7 +131,7 @@ const labels: Readonly<Record<Component, string>> = {
 const usageTexts: Readonly<Record<UsageEnd, readonly [label: string, note: string]>> = {
   Monthly: [
     'share of the bill per month',
-    'What the design would cost if any fraction of an instance could be bought.',
+    "What the design's own storage and load would cost if any fraction of an instance could be bought.",
   ],
   Low: ['share of the bill, low estimate', 'With the low estimates of CPU and I/O.'],
   High: ['share of the bill, high estimate', 'With the high estimates of CPU and I/O.'],
@@ -159,8 +160,8 @@ export function declareBill(model: BillingModel): Declarations {
     'cost.monthly': declareCost(
       'change in the bill per month',
       'USD',
-      'cost.instance + cost.storage + cost.iops + cost.writes',
-      'What the selected design adds to the bill. Requires cost.service.',
+      components.map((component) => `cost.${component}`).join(' + '),
+      'The bill with the selected design, less the bill without dedup. Requires cost.service.',
     ),
     'cost.total': declareCost(
       'whole bill per month',

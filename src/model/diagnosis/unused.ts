@@ -1,7 +1,7 @@
 // Finds the stated inputs that have no effect on a plan, and explains why. Each input is probed: the plan is evaluated
 // again with other values of the input, and the metrics and aspects are compared. An aspect is a result other than a
 // metric, such as the recommended design or the finding of one rule.
-import { findStatedNode } from '../cost/headline.ts';
+import { findStatedNode } from '../cost/shared-cache.ts';
 import { deniesProviderKey, keysLaterCall } from '../delivery/effects.ts';
 import { publishesOnly } from '../delivery/relay.ts';
 import { listTables } from '../designs/design.ts';
@@ -180,7 +180,7 @@ function isReadElsewhere({ profile, choice }: Base, path: string): boolean {
   if (path === 'inbox.window') return hasOneWindow(profile);
   // It ends the retries of a call after the write, which are in the steps and in the code that `ddl` prints.
   if (path === 'effect.idempotencyKeyWindow' && (keysLaterCall(profile) || deniesProviderKey(profile))) return true;
-  // If this input names a database server or a cache node, it decides which cost metric is the headline figure.
+  // The bill without dedup is for this database server, and the summary says whether the keys fit in this cache node.
   if (path === 'cost.existing.instance')
     return (
       (profile.pricing !== undefined && isDatabaseServer(profile.pricing.service)) ||

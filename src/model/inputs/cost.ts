@@ -54,7 +54,7 @@ export const cost = {
   'cost.existing.instance': {
     kind: 'text',
     label: 'existing instance',
-    note: 'The database instance that the effect needs without dedup. Only an upgrade counts as dedup cost. If the keys are in Redis, it can name the cache node that you already run, and they are priced as a share of it.',
+    note: 'The database instance that the effect needs without dedup. Only an upgrade counts as dedup cost. If the keys are in Redis, it can name the cache node that you already run, and the summary says whether they fit in it.',
     example: 'db.r6g.xlarge',
   },
   'cost.existing.storage': {

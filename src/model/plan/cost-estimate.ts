@@ -116,11 +116,8 @@ function listNotes({ service, read }: Quote): readonly string[] {
     const least = printMoney(read('cost.writesLow'));
     notes.push(`Write I/O is the high estimate. It falls to ${least} if concurrent commits fill every log write.`);
   }
-  if (read('cost.effectSurcharge') > 0) {
-    notes.push(
-      "The transaction also doubles the effect's own writes. That surcharge is in addition to the price of the dedup.",
-    );
-  }
+  if (read('cost.effectSurcharge') > 0)
+    notes.push("The surcharge is for the effect's own writes, which the transaction doubles.");
   return service.note === undefined ? notes : [...notes, service.note];
 }
 

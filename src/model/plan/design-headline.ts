@@ -1,5 +1,4 @@
 import { joinKeys } from '../capacity/demand-figures.ts';
-import { chooseHeadline } from '../cost/headline.ts';
 import { type Design, listConsumerTables } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
 import { findKeyPlace } from '../designs/key-place.ts';
@@ -17,10 +16,8 @@ export function findResources({ profile, provisioning }: Plan, design: Design): 
 
 /** The monthly bill without deduplication. Undefined if the plan has no bill. */
 export function findBaseBill({ figures }: Source): number | undefined {
-  const [total, added, surcharge = 0] = ['total', 'monthly', 'effectSurcharge'].map(
-    (name) => figures.get(`cost.${name}`)?.value,
-  );
-  return total === undefined || added === undefined ? undefined : total - added - surcharge;
+  const [total, added] = [figures.get('cost.total'), figures.get('cost.monthly')];
+  return total && added && total.value - added.value;
 }
 
 /** A headline figure with a value that was computed elsewhere. */
@@ -39,7 +36,7 @@ export function measureDesign(plan: Plan, design: Design): Headline {
   if (design.key === plan.selected.key || own?.selected === true) return { design: name, ...figures };
   const hasTables = listConsumerTables(plan.profile, design).length > 0;
   const isPriced = plan.cost !== undefined && (hasTables || design.hasUniqueRow !== true);
-  const price = hasTables ? own && chooseHeadline(plan, own) : 0;
+  const price = hasTables ? own?.monthly : 0;
   const values: readonly (readonly [HeadlineId, number | undefined])[] = [
     ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
     ['writes', own?.writesPerSecond ?? figures.writes?.value],

@@ -1,6 +1,5 @@
 // Computes the headline figures of a design, such as its size and cost, from the metrics of a plan.
 import type { Unit } from '../../units/index.ts';
-import { headlineMetric } from '../cost/headline.ts';
 import {
   type Design,
   findKeyTable,
@@ -105,9 +104,9 @@ const selectDemand =
 
 /** A unique key is written with the user's own rows, which are not priced. */
 const selectPrice =
-  (choose: (subject: Subject) => string): Declaration['select'] =>
+  (id: string): Declaration['select'] =>
   (subject) =>
-    subject.design.hasUniqueRow && subject.tables.length === 0 ? [] : [choose(subject)];
+    subject.design.hasUniqueRow && subject.tables.length === 0 ? [] : [id];
 
 /** What every command reports of a design, unless the user names other metrics. */
 export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
@@ -120,8 +119,8 @@ export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
   writes: { label: 'writes', unit: 'row/s', select: (subject) => selectState(subject, 'writesPerSecond') },
   vcpus: { label: 'vCPUs', unit: '1', select: selectDemand('provision.vcpus') },
   iops: { label: 'IOPS', unit: '1', select: selectDemand('provision.iops') },
-  cost: { label: 'added cost per month', unit: 'USD', select: selectPrice(headlineMetric) },
-  bill: { label: 'monthly bill', unit: 'USD', select: selectPrice(() => 'cost.total') },
+  cost: { label: 'added cost per month', unit: 'USD', select: selectPrice('cost.monthly') },
+  bill: { label: 'monthly bill', unit: 'USD', select: selectPrice('cost.total') },
 };
 
 function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {

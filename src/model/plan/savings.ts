@@ -1,14 +1,10 @@
-// Finds changes that make a design cheaper, and compares a provider's services. A design has two prices: what it adds
-// to the bill (`cost.monthly`), and its share of the machine and storage (`cost.usageMonthly`). The headline price is
-// the one that the report shows first.
+// Finds changes that make a design cheaper, and compares a provider's services.
 import { printExact } from '../../units/index.ts';
 import { chooseShorterWindow } from '../capacity/covering-window.ts';
 import { applyChange } from '../capacity/remedies.ts';
-import { chooseHeadline, headlineMetric } from '../cost/headline.ts';
 import { designOf } from '../designs/index.ts';
 import { type Outcome, runRules, tryChange } from '../diagnosis/change.ts';
 import { retainsDeadLetters } from '../evaluation/dedup-table-window.ts';
-import { toSource } from './headline.ts';
 import { listAmounts, type Quote, quoteDesign } from '../cost/quote.ts';
 import { runsStore } from '../cost/services.ts';
 import { publishesOnly } from '../delivery/relay.ts';
@@ -95,18 +91,16 @@ export function applySaving(profile: Profile, change: Correction): Profile {
   return restate(priced, input === batchInput ? applyChange(profile, input, Number(value)) : { [input]: value });
 }
 
-/** The single change that lowers the headline price most, and adds no problem. */
+/** The single change that lowers the added cost most, and adds no problem. */
 export function findSaving(current: DesignContext, outcome: Outcome, quote: Quote): Saving | undefined {
   const { profile } = current;
   const selected = designOf(outcome.selected);
-  const priced = toSource(profile, quote.read);
-  const headline = headlineMetric(priced);
-  if (!(quote.read(headline) >= smallestSaving)) return undefined;
+  if (!(quote.monthly >= smallestSaving)) return undefined;
   const compare = ({ input, value, text: advice }: Correction, other: Quote): Saving[] => {
     const fall = (id: string): number => quote.read(id) - other.read(id);
     const written = isDuration(input) ? printExact(Number(value), 's') : String(value);
     // A change that lowers the design's price but raises the whole bill (`cost.total`) is not a saving.
-    return fall(headline) >= smallestSaving && !(fall('cost.total') < 0)
+    return fall('cost.monthly') >= smallestSaving && !(fall('cost.total') < 0)
       ? [
           {
             input,
@@ -128,8 +122,7 @@ export function findSaving(current: DesignContext, outcome: Outcome, quote: Quot
     const service = findMode(profile, change) ?? quote.service;
     return compare({ ...change, text: advice }, quoteDesign(result.context, design, service));
   });
-  const saved = (saving: Saving): number => chooseHeadline(priced, saving) ?? 0;
-  return savings.toSorted((one, other) => saved(other) - saved(one))[0];
+  return savings.toSorted((one, other) => other.monthly - one.monthly)[0];
 }
 
 /**
@@ -167,14 +160,14 @@ export function compareServices(profile: Profile, pricing: Pricing): readonly Se
       design: nameSelected(context.profile, design) ?? null,
       name: design.name,
       ...amounts,
-      price: chooseHeadline(toSource(context.profile, quote.read), amounts),
+      price: amounts.monthly,
       isLowerBound: lacksKeyLoad(context.profile, design),
       weaker: hasSeparateKeys(context.profile, design),
     };
     return [{ cost, weakness: weaknessOf(context, design) }];
   });
   const strongest = Math.min(...rows.map(({ weakness }) => weakness));
-  const price = (cost: ServiceCost): number => cost.price ?? Number.MAX_VALUE;
+  const price = (cost: ServiceCost): number => cost.monthly ?? Number.MAX_VALUE;
   return rows
     .map(({ cost, weakness }) => ({ ...cost, weaker: cost.weaker || weakness > strongest }))
     .toSorted((a, b) => Number(a.weaker) - Number(b.weaker) || price(a) - price(b));

@@ -48,15 +48,14 @@ export function measureResults(
       ...(isYearly && { basis: 'per 30 d' }),
     });
   }
-  const value = design.hasUniqueRow && lacks('cost') && source.figures.get('cost.storage')?.value;
-  if (typeof value === 'number') {
+  const cost = design.hasUniqueRow && lacks('cost') && source.figures.get('cost.monthly');
+  if (cost) {
     // The price of the writes is missing, unless the store charges nothing more for them.
-    const { bound } = source.figures.get('cost.monthly') ?? {};
     const grows = source.figures.get('provision.dataBytes')?.grows;
     add('cost', {
-      value,
-      metrics: ['cost.storage'],
-      ...((bound ?? grows) && { bound: 'at-least' }),
+      value: cost.value,
+      metrics: ['cost.monthly'],
+      ...((cost.bound ?? grows) && { bound: 'at-least' }),
       ...(grows && { grows }),
     });
   }

@@ -9,7 +9,7 @@ const money = v.nullable(number);
 export type CostLine = Shape<typeof costLine>;
 
 const costLine = v.object({
-  component: described(v.picklist(components), 'effectSurcharge is not part of the total.'),
+  component: v.picklist(components),
   label: text,
   quantity: v.nullable(number),
   unit: text,
@@ -17,7 +17,7 @@ const costLine = v.object({
   monthly: money,
 });
 
-/** The single change that lowers the reported cost most: set `input` to `value`. `text` describes the change. */
+/** The single change that lowers the added cost most: set `input` to `value`. `text` describes the change. */
 export type Saving = Shape<typeof saving>;
 
 const saving = v.object({
@@ -33,10 +33,13 @@ export type ServiceCost = Shape<typeof serviceCost>;
 const serviceCost = v.object({
   service: text,
   ...v.pick(designIdentity, ['design', 'name']).entries,
-  monthly: described(money, 'The change in the bill, in USD per month. An amount is null if it is unknown.'),
+  monthly: described(
+    money,
+    'The bill less the bill without dedup, in USD per month. An amount is null if it is unknown.',
+  ),
   usageMonthly: described(money, 'The share of the machine and storage, without the steps between sizes.'),
   totalMonthly: described(money, 'The whole bill, as cost.total.'),
-  price: v.exactOptional(described(money, 'Among services: the figure cost of a plan on this service.')),
+  price: v.exactOptional(described(money, 'Among services: the same as monthly.')),
   isLowerBound: described(flag, 'Whether the price leaves out a part of the design, such as the load of a unique key.'),
   weaker: described(flag, 'The guarantee is weaker than that of keys committed with the effect.'),
 });

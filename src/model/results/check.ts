@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import type { Figure } from '../formula/figure.ts';
 import type { ResolvedInput } from '../inputs/profile.ts';
 import { acceptance, type ProfileChange, snapshotFinding } from './diff.ts';
 import { count, described, flag, number, type Shape, text, texts, unit } from './fields.ts';
@@ -108,8 +107,6 @@ export interface FleetRow extends Shape<typeof checkedProfile> {
     readonly headline: Headline;
     /** The figures of `summary`, with their units. */
     readonly results: HeadlineFigures;
-    /** `cost.monthly`, which a budget can limit. */
-    readonly addedCost: Pick<Figure, 'value' | 'bound'> | undefined;
   };
 }
 

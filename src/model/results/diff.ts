@@ -138,8 +138,6 @@ export interface PlanDiff {
 
 /** The selected design of one version of a profile. */
 export interface DesignSummary extends Partial<Pick<PlanSnapshot, 'selected' | 'headline' | 'results'>> {
-  /** The cost that reports show first. It is the same cost metric for both versions, so that they can be compared. */
-  readonly headlineCost?: number;
   readonly protection?: ProtectionSummary;
 }
 

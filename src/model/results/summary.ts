@@ -18,7 +18,7 @@ export const summaryFigures = v.object({
   writes: described(figure, 'Rows written per second.'),
   vcpus: described(figure, 'Database vCPUs at peak.'),
   iops: described(figure, 'I/O operations per second at peak, on each shard.'),
-  cost: described(figure, 'The added cost: the part of the bill that deduplication causes, in USD per month.'),
+  cost: described(figure, 'The added cost: the bill less the bill without dedup, in USD per month.'),
   bill: described(figure, 'The whole bill in USD per month, including your own writes if they share the store.'),
   qualifiers: described(v.record(text, v.picklist(qualifiers)), 'The figures that are a bound, or are not a total.'),
 });

@@ -1,6 +1,5 @@
 import { Chalk } from 'chalk';
 import {
-  chooseComparedMetric,
   type FigureChange,
   type InputChange,
   nameWithParts,
@@ -233,7 +232,7 @@ const maxCauses = 3;
 function describeCostChange({ base, head, inputs }: PlanDiff): string | undefined {
   const sides = [base, head].map((side) => ({
     isPriced: side.profile.inputs.has('cost.service'),
-    monthly: side.figures.get(chooseComparedMetric(side, [base, head]))?.value,
+    monthly: side.figures.get('cost.monthly')?.value,
   }));
   if (!sides.some(({ isPriced }) => isPriced)) return undefined;
   const [before, after] = sides.map(({ monthly }) => monthly);

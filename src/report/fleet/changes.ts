@@ -15,7 +15,6 @@ import {
 import { isFromProfileOrFlag } from '../../gate/input-changes.ts';
 import { printPlace } from '../../gate/setting-edits.ts';
 import { inputAt, levels } from '../../model/inputs.ts';
-import { printMoney } from '../../units/money.ts';
 import {
   type Block,
   type Cell,
@@ -184,10 +183,7 @@ function showFinding({ rule, level, message, advice = '' }: SnapshotFinding): Bl
 const nameRules = (label: string, findings: readonly SnapshotFinding[]): string[] =>
   findings.length === 0 ? [] : [`${label}: ${[...new Set(findings.map(({ rule }) => rule))].join(', ')}.`];
 
-/**
- * The headline figures to compare, except the cost. That is compared through `headlineCost`, which is the same cost
- * metric in both versions.
- */
+/** The cost is read from `results`, because `headline` has none for a unique key. */
 const compared = headlineIds.filter((id) => id !== 'cost');
 
 const leastShown: Partial<Record<HeadlineId, number>> = negligible;
@@ -210,7 +206,6 @@ export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {
     return before === after ? [] : [[label, before, after, '']];
   };
   const isRestructured = base.headline && head.headline && base.headline.design !== head.headline.design;
-  const costs = [base.headlineCost, head.headlineCost].map((cost) => (cost === undefined ? '–' : printMoney(cost)));
   return [
     ...compare('design', ({ selected, headline }) => (isRestructured ? headline?.design : selected?.name)),
     ...(withProtection
@@ -222,8 +217,6 @@ export function compareDesigns(base: DesignSummary = {}, head: DesignSummary = {
     ...compared
       .filter((id) => [base, head].some(({ headline }) => (headline?.[id]?.value ?? 0) >= (leastShown[id] ?? 0)))
       .flatMap((id) => compareFigure(base.headline?.[id], head.headline?.[id])),
-    ...(isNoticeable(base.headlineCost, head.headlineCost, 'USD')
-      ? [[headlineDeclarations.cost.label, ...costs, printChange(base.headlineCost, head.headlineCost, 'USD')]]
-      : []),
+    ...compareFigure(base.results?.cost, head.results?.cost),
   ];
 }

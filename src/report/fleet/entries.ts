@@ -221,7 +221,7 @@ function listOtherResults({ change, row, problems, warnings }: Changed): readonl
 
 const totals = [
   ['total size', 'B', ({ headline }: DesignSummary) => (headline?.size?.basis ? undefined : headline?.size?.value)],
-  ['total added cost per month', 'USD', ({ headlineCost }: DesignSummary) => headlineCost],
+  ['total added cost per month', 'USD', ({ results }: DesignSummary) => results?.cost?.value],
 ] as const;
 
 /**

@@ -2,7 +2,6 @@ import { type FleetRow, headlineDeclarations, type HeadlineId } from '../../mode
 import { type Block, type Cell, isTrivialBound, type TableColumn, type Text } from '../content.ts';
 import { listHeadlineColumns, printHeadline } from '../headline.ts';
 import { isBroken } from '../sections/budgets.ts';
-import { printCost } from '../sections/cost.ts';
 import { paragraph } from '../template.ts';
 import { addFigures } from './totals.ts';
 import { markVerdict } from './verdict.ts';
@@ -32,12 +31,6 @@ const hasFigure = (rows: readonly FleetRow[], id: HeadlineId): boolean =>
     .flatMap(({ printed }) => printed?.results[id] ?? [])
     .some((figure) => !isTrivialBound(figure) && (figure.value > 0 || id === 'size' || id === 'cost' || id === 'bill'));
 
-function printAddedCost(rows: readonly FleetRow[]): Cell {
-  const known = rows.flatMap(({ printed }) => printed?.addedCost ?? []);
-  const isLowerBound = known.length < rows.length || known.some(({ bound }) => bound === 'at-least');
-  return printCost(known.length === 0 ? null : known.reduce((sum, { value }) => sum + value, 0), isLowerBound);
-}
-
 function countBudgets(rows: readonly FleetRow[]): string {
   const all = rows.flatMap(({ budgets }) => budgets);
   return all.length === 0 ? '–' : `${all.filter((budget) => !isBroken(budget)).length} of ${all.length}`;
@@ -55,7 +48,6 @@ function listColumns(rows: readonly FleetRow[]): readonly Column[] {
         hasTotal: id !== 'window',
       })),
     );
-  const budgets = rows.flatMap((row) => row.budgets);
   if (rows.some(({ printed }) => printed !== undefined))
     columns.unshift({
       head: 'design',
@@ -64,10 +56,7 @@ function listColumns(rows: readonly FleetRow[]): readonly Column[] {
       print: ([row]) => row?.printed?.headline.design ?? '–',
       hasTotal: false,
     });
-  // The cost column can show another price than `cost.monthly`, so a budget on that metric adds a column for it.
-  if (budgets.some((budget) => budget.figures.includes('cost.monthly')))
-    columns.push({ head: 'change in the bill', align: 'right', priority: 8, print: printAddedCost, hasTotal: true });
-  if (budgets.length > 0)
+  if (rows.some(({ budgets }) => budgets.length > 0))
     columns.push({ head: 'budgets', align: 'right', priority: 4, print: countBudgets, hasTotal: true });
   return columns;
 }

@@ -1,11 +1,4 @@
-import {
-  chooseHeadline,
-  type CostEstimate,
-  type CostLine,
-  headlineDeclarations,
-  headlineMetric,
-  type Plan,
-} from '../../model/index.ts';
+import { type CostEstimate, type CostLine, headlineDeclarations, type Plan } from '../../model/index.ts';
 import { printMoney, printUnitPrice } from '../../units/money.ts';
 import type { Cell, Section, Table, TableColumn } from '../content.ts';
 import { listOf, paragraph, omitUndefined, toItem } from '../template.ts';
@@ -28,46 +21,37 @@ export function costSection(plan: Plan, shown: readonly string[] = []): Section 
   if (cost === undefined) return undefined;
   const { instance } = cost;
   const saving = shown.includes(cost.saving?.input ?? '') ? undefined : cost.saving;
-  const price = chooseHeadline(plan, cost);
   const remarks = omitUndefined([
     cost.problem,
     cost.weaker ? "Weaker guarantee: this store cannot join the effect's transaction." : undefined,
     instance && `Instance: ${instance.name}. ${instance.reason}`,
     instance?.nearStep && `Near another size: ${instance.nearStep}`,
     saving &&
-      `Largest saving: ${printCost(chooseHeadline(plan, saving))} per month. ${saving.text} (${nameKey(saving.input)}: ${saving.value}).`,
+      `Largest saving: ${printCost(saving.monthly)} per month. ${saving.text} (${nameKey(saving.input)}: ${saving.value}).`,
     [...cost.notes, `Not sized: ${cost.notSized.join(', ')}.`].join(' '),
   ]);
   return {
     title: 'Cost',
     blocks: [
       paragraph([
-        { strong: printCost(price, cost.isLowerBound) },
+        { strong: printCost(cost.monthly, cost.isLowerBound) },
         ` is the added cost of ${cost.name} on ${cost.serviceName}`,
       ]),
-      paragraph([...explainShare(plan, cost), `Based on ${cost.basis}.`].join(' ')),
+      paragraph([...describeShare(cost), `Based on ${cost.basis}.`].join(' ')),
       ...(cost.lines.length === 0 ? [] : [tabulateBill(cost)]),
       ...listOf(undefined, remarks.map(toItem)),
     ],
   };
 }
 
-/**
- * Explains the two prices of a design if they differ: what it adds to the bill (`monthly`, which the cost table
- * itemizes), and the value of the share of the machine and storage that it uses (`usageMonthly`).
- */
-function explainShare(plan: Plan, { monthly, usageMonthly }: CostEstimate): readonly string[] {
-  if (usageMonthly === null || printCost(usageMonthly) === printCost(monthly)) return [];
-  return headlineMetric(plan) === 'cost.monthly'
-    ? [`This is what the design adds to your bill. Its share of the capacity is worth ${printMoney(usageMonthly)}.`]
-    : [
-        'This is its share of the capacity. The table shows what it adds to the bill, which changes in steps with the instance size.',
-      ];
+/** Instances are bought whole, so the capacity that a design uses can be worth more or less than it adds to the bill. */
+function describeShare({ instance, monthly, usageMonthly }: CostEstimate): readonly string[] {
+  if (instance === undefined || usageMonthly === null || printCost(usageMonthly) === printCost(monthly)) return [];
+  return [`This is what the design adds to your bill. Its share of the capacity is worth ${printMoney(usageMonthly)}.`];
 }
 
 function tabulateBill({ lines, monthly, totalMonthly }: CostEstimate): Table {
-  const surcharges = lines.filter(({ component }) => component === 'effectSurcharge');
-  const own = lines.filter((line) => !surcharges.includes(line) && line.monthly !== 0);
+  const isJoined = lines.some((line) => line.component === 'effectSurcharge' && line.monthly);
   const isShared = totalMonthly !== null && printCost(totalMonthly) !== printCost(monthly);
   return {
     kind: 'table',
@@ -76,18 +60,10 @@ function tabulateBill({ lines, monthly, totalMonthly }: CostEstimate): Table {
       ...['quantity', 'unit price', 'per month'].map((head): TableColumn => ({ head, align: 'right' })),
     ],
     rows: [
-      ...own.map(printLine),
+      ...lines.filter((line) => line.monthly !== 0).map(printLine),
       ['Change in the bill', '', '', printCost(monthly)],
-      ...surcharges.map(printLine),
       ...(isShared
-        ? [
-            [
-              surcharges.some((line) => line.monthly) ? 'Whole bill, with your writes' : 'Whole bill',
-              '',
-              '',
-              printCost(totalMonthly),
-            ],
-          ]
+        ? [[isJoined ? 'Whole bill, with your writes' : 'Whole bill', '', '', printCost(totalMonthly)]]
         : []),
     ],
   };
@@ -119,7 +95,7 @@ export function servicesSection(plan: Plan): Section | undefined {
     ],
     rows: cost.services.map((row) => [
       { code: row.service },
-      printCost(row.price ?? null, row.isLowerBound),
+      printCost(row.monthly, row.isLowerBound),
       printCost(row.totalMonthly, row.isLowerBound),
       row.weaker ? 'weaker' : 'strongest',
       `(${designs.indexOf(row.name) + 1})`,

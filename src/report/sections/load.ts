@@ -135,9 +135,7 @@ export function describeProducer(plan: Plan): Text | undefined {
   const count = (value: number): Amount => ({ value, unit: '1', digits: 2 });
   const iops: readonly Inline[] = outbox.iops === undefined ? [] : [', ', count(Math.ceil(outbox.iops)), ' IOPS'];
   const price =
-    outbox.usageMonthly === undefined
-      ? ''
-      : ` The added cost of the outbox is ${printCost(outbox.usageMonthly)} per month.`;
+    outbox.monthly === undefined ? '' : ` The added cost of the outbox is ${printCost(outbox.monthly)} per month.`;
   return [
     `${findOwningLibrary(plan.profile, 'outbox')?.name ?? 'Producer'}'s database: ${printVcpus(outbox.vcpus)}`,
     ...iops,

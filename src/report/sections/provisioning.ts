@@ -1,5 +1,4 @@
 import {
-  chooseHeadline,
   countShards,
   type DesignResources,
   headlineDeclarations,
@@ -43,7 +42,7 @@ function toColumn(id: HeadlineId, select: (resources: Resources) => number | und
   return { head: label, read: (resources) => print(select(resources)) };
 }
 
-const listColumns = (plan: Plan): readonly ResourceColumn[] => [
+const columns: readonly ResourceColumn[] = [
   toColumn('disk', ({ diskBytes }) => diskBytes),
   toColumn('ram', ({ diskBytes, memoryBytes }) => (diskBytes === undefined ? memoryBytes : undefined)),
   { head: 'peak size', read: ({ dataBytes, peakWriteUnits: units }) => toAmount(units && dataBytes, 'B') },
@@ -53,12 +52,12 @@ const listColumns = (plan: Plan): readonly ResourceColumn[] => [
   toColumn('iops', ({ iops }) => iops),
   {
     head: headlineDeclarations.cost.label,
-    read: (resources) => (resources.monthly === undefined ? undefined : printCost(chooseHeadline(plan, resources))),
+    read: ({ monthly }) => (monthly === undefined ? undefined : printCost(monthly)),
   },
 ];
 
-function tabulate(plan: Plan, head: string, rows: readonly (readonly [Cell, Resources])[]): Table {
-  const shown = listColumns(plan).filter(({ read }) => rows.some(([, resources]) => read(resources) !== undefined));
+function tabulate(head: string, rows: readonly (readonly [Cell, Resources])[]): Table {
+  const shown = columns.filter(({ read }) => rows.some(([, resources]) => read(resources) !== undefined));
   return {
     kind: 'table',
     columns: [{ head, align: 'left' }, ...shown.map((each): TableColumn => ({ head: each.head, align: 'right' }))],
@@ -109,7 +108,7 @@ export function loadSection(plan: Plan): Section | undefined {
   ]);
   return {
     title: 'Load',
-    blocks: [tabulate(plan, '', rows), ...listOf(undefined, omitUndefined([...notes, producer]).map(toItem))],
+    blocks: [tabulate('', rows), ...listOf(undefined, omitUndefined([...notes, producer]).map(toItem))],
   };
 }
 
@@ -124,5 +123,5 @@ export function growthSection(plan: Plan): Section | undefined {
     [`${projection.month} months, `, { value: projection.throughput, unit: 'msg/s', digits: 3 }],
     projection,
   ]);
-  return { title: 'Growth', blocks: [tabulate(plan, '', [['today', today], ...later])] };
+  return { title: 'Growth', blocks: [tabulate('', [['today', today], ...later])] };
 }

@@ -43,12 +43,12 @@ test('the JSON plan has the bill and the resources', async () => {
   expect(summary.disk).toBe(145.152e9 * 1.2);
 });
 
-test('without a stated instance, plan, check and diff lead with the cost of the resources used', async () => {
+test('without a stated instance, plan, check and diff report the change in the bill, not the share', async () => {
   const [day, week, busy] = await Promise.all(
     ['team/day.yaml', 'week.yaml', 'busy.yaml'].map(async (file) => {
       const { cost } = v.parse(planSchema, JSON.parse((await run(`plan ${file} --format json`)).stdout));
       expect(cost?.usageMonthly).toBeGreaterThan((cost?.monthly ?? 0) + 1);
-      return cost?.usageMonthly ?? Number.NaN;
+      return cost?.monthly ?? Number.NaN;
     }),
   );
   const dollars = (amount = 0) => `$${Math.round(amount)}`;

@@ -11,8 +11,8 @@ export function deriveBill(inputs: Inputs, model: BillingModel): Inputs {
     effectSurcharge: 0,
     ...rules[model](describeUsage(inputs)),
   };
-  const monthly = bill.instance + bill.storage + bill.iops + bill.writes;
-  const sums = { monthly, total: monthly, usageMonthly: monthly, usageLow: monthly, usageHigh: monthly };
+  const own = bill.instance + bill.storage + bill.iops + bill.writes;
+  const sums = { monthly: own + bill.effectSurcharge, total: own, usageMonthly: own, usageLow: own, usageHigh: own };
   return Object.fromEntries(Object.entries({ ...sums, ...bill }).map(([name, value]) => [`cost.${name}`, value]));
 }
 

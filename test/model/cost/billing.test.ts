@@ -44,7 +44,9 @@ const bills: readonly Bill[] = [
   ['aws-aurora', 'full log writes', flatInbox, 'writesLow', (2 * millionMessages * 0.2 * 120) / 4096],
   ['aws-aurora-io-optimized', 'free I/O', flatInbox, 'monthly', flatGiB * 0.225],
   ['aws-dynamodb', 'plain puts', { ...noLag, ...separate }, 'monthly', 3329.22],
-  ['aws-dynamodb', 'transactions', noLag, 'monthly', 6614.22],
+  // A transaction also bills the effect's own put a second time.
+  ['aws-dynamodb', 'transactions', noLag, 'monthly', 6614.22 + onePut],
+  ['aws-dynamodb', 'the keys alone', noLag, 'usageMonthly', 6614.22],
   ['aws-dynamodb', 'claim and result', { ...noLag, ...separate, 'inbox.claim.expiry': '1 min' }, 'writes', 2 * onePut],
   // The printed code completes this claim with TransactWriteItems: 1 + 2 units.
   [
@@ -52,22 +54,22 @@ const bills: readonly Bill[] = [
     'a claim completed with the effect',
     { ...noLag, 'inbox.claim.expiry': '1 min' },
     'monthly',
-    9899.22,
+    9899.22 + onePut,
   ],
   ['aws-dynamodb', 'TTL lag', inbox, 'storage', (2000 * 9 * 86_400 * 157 * 0.25) / GiB],
   ['aws-dynamodb', 'failed conditions', { ...inbox, 'producer.retryRate': '10%' }, 'writes', 2.2 * onePut],
   ['aws-dynamodb', 'a started KiB', { ...inbox, 'inbox.rowSize': '1025 B' }, 'writes', 4 * onePut],
   ['aws-dynamodb', 'an index', { ...inbox, 'inbox.indexes': '[{type: timestamp}]' }, 'writes', 3 * onePut],
   ['aws-dynamodb', 'deletes', { design: 'keyed-inbox', 'inbox.retention.kind': 'delete' }, 'writes', 3 * onePut],
-  ['aws-dynamodb', 'offsets', offsets, 'monthly', 6570],
-  ['aws-dynamodb', 'batched offsets', { ...offsets, ...batches }, 'monthly', 131.4],
+  ['aws-dynamodb', 'offsets', offsets, 'monthly', 6570 + onePut],
+  ['aws-dynamodb', 'batched offsets', { ...offsets, ...batches }, 'monthly', 131.4 + onePut],
   ['aws-dynamodb', 'offsets and a dedup table', { design: 'stored-offsets' }, 'writes', 13_140],
   ['aws-dynamodb', "the effect's writes", inbox, 'effectSurcharge', 3285],
   ['aws-dynamodb', 'no transaction', { ...inbox, ...separate }, 'effectSurcharge', 0],
   ['aws-dynamodb', 'a put before the effect', { ...inbox, 'practices.marker': 'before-effect' }, 'effectSurcharge', 0],
   // One unit per message, as for the effect's own write.
   ['aws-dynamodb', 'a put after the effect', { ...inbox, 'practices.marker': 'after-effect' }, 'writes', 3285],
-  ['aws-dynamodb-provisioned', '70% utilization', noLag, 'monthly', 2755.98],
+  ['aws-dynamodb-provisioned', '70% utilization', noLag, 'monthly', 2755.98 + Math.ceil(2000 / 0.7) * 730 * 0.000_65],
   [
     'aws-dynamodb-provisioned',
     'the peak',

@@ -1,11 +1,8 @@
-import { evaluateDesign } from '../../../src/model/cost/quote.ts';
-import { toSource } from '../../../src/model/plan/headline.ts';
 import { decidePlanVerdict } from '../../../src/cli/gate/plan-verdict.ts';
 import { renderDdl as printScript } from '../../../src/ddl/index.ts';
 import { InputError } from '../../../src/errors/input-error.ts';
 import { profileSources } from '../../../src/files/profile-files.ts';
 import { type Plan, plan, renderDdl, renderJson, renderMarkdown, renderText } from '../../../src/index.ts';
-import { chooseHeadline } from '../../../src/model/cost/headline.ts';
 import { inputAt, inputPaths, withValues } from '../../../src/model/inputs.ts';
 import { hasSeparateKeys } from '../../../src/model/designs/design.ts';
 import { designOf, evaluateProfile, planCorrected, unprinted } from '../../../src/model/index.ts';
@@ -124,7 +121,8 @@ function priceOf(given: Given) {
   const cost = estimateCost(context, { profile, selected: choice.selected, findings: [] }, profile.pricing, false);
   return {
     key: choice.selected.key,
-    price: chooseHeadline(toSource(profile, evaluateDesign(context, choice.selected).read), cost) ?? Infinity,
+    // The added cost does fall, where the effect alone comes to need the larger instance.
+    price: cost.usageMonthly ?? Infinity,
     bill: cost.totalMonthly ?? Infinity,
   };
 }

@@ -1,18 +1,14 @@
-// Chooses which price of a design a report shows first. `cost.monthly` is the change in the bill: the bill with the
-// design, less the bill for the effect alone. `cost.usageMonthly` is the share: what the design would cost if any fraction of
-// an instance could be bought.
+// Decides whether the keys fit in a cache that already runs. The bill is for nodes of their own either way, because
+// the planner does not know how much room that cache has left.
 import { findTargetUtilization } from '../capacity/load.ts';
 import { toMachine } from '../capacity/machines.ts';
 import { isCall } from '../delivery/effects.ts';
 import { findInstance, GiB, type Instance, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
 import { type Profile, text } from '../inputs/profile.ts';
-import type { PlanSnapshot } from '../results/diff.ts';
 import { findStore, findStoreProduct, keysAreSeparate, storeOf } from '../stores/index.ts';
 
-type PriceMetric = 'cost.monthly' | 'cost.usageMonthly';
-
 /** A profile with the metrics of its selected design. */
-export interface Priced {
+interface Priced {
   readonly profile: Profile;
   readonly figures: Pick<ReadonlyMap<string, { readonly value: number }>, 'get'>;
 }
@@ -65,46 +61,5 @@ function hasSeparateStore(profile: Profile): boolean {
   return store.medium === 'memory' || (effect !== undefined && !isCall(profile));
 }
 
-/** Whether the store runs only for the dedup keys, so that the design pays for its whole nodes. */
-const holdsOnlyKeys = (priced: Priced): boolean => hasSeparateStore(priced.profile) && !joinsCache(priced);
-
-/** Whether the price is a share of a cache that the effect does not use, and that is assumed or stated to run already. */
+/** Whether the keys fit in a cache that the effect does not use, and that is assumed or stated to run already. */
 export const sharesCache = (priced: Priced): boolean => hasSeparateStore(priced.profile) && joinsCache(priced);
-
-/**
- * The price metric for a store that also does other work. The added cost jumps whenever a larger instance is needed, so
- * it is used only if the user states the database instance. Otherwise the share is used.
- */
-function chooseSharedMetric(profile: Profile): PriceMetric {
-  const service = profile.pricing?.service;
-  const isStated = text(profile, 'cost.existing.instance') !== undefined;
-  return isStated && (service === undefined || isDatabaseServer(service)) ? 'cost.monthly' : 'cost.usageMonthly';
-}
-
-/** The metric that a report leads with, for all the designs that it compares. */
-export const headlineMetric = (priced: Priced): PriceMetric =>
-  holdsOnlyKeys(priced) ? 'cost.monthly' : chooseSharedMetric(priced.profile);
-
-/**
- * The price metric of `side` in a comparison of two versions of a plan, which are `sides`. A plan saved by an early
- * release lacks `cost.usageMonthly`, so both versions then use `cost.monthly`.
- */
-export function chooseComparedMetric(
-  side: Priced,
-  sides: readonly Pick<PlanSnapshot, 'profile' | 'figures'>[],
-): PriceMetric {
-  if (holdsOnlyKeys(side)) return 'cost.monthly';
-  const priced = sides.filter(({ figures }) => figures.has('cost.monthly'));
-  const hasShares = priced.every(({ figures }) => figures.has('cost.usageMonthly'));
-  return hasShares && priced.some((each) => headlineMetric(each) === 'cost.usageMonthly')
-    ? 'cost.usageMonthly'
-    : 'cost.monthly';
-}
-
-/** The value of the price that `headlineMetric` selects; null if it is unknown. */
-export function chooseHeadline(
-  priced: Priced,
-  { monthly, usageMonthly }: { readonly monthly?: number | null; readonly usageMonthly?: number | null },
-): number | null {
-  return (headlineMetric(priced) === 'cost.monthly' ? monthly : usageMonthly) ?? null;
-}
