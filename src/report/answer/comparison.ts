@@ -74,7 +74,7 @@ function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignCompari
 /** The suffix of a metric that is not a total, such as "/30 d". It is abbreviated, so that the last column fits. */
 function printBasis({ basis, unit }: HeadlineFigure, partition: string): string {
   if (basis === 'per partition') return unit === 'row' ? `/${partition}` : '/row';
-  return basis === 'after 30 d' ? ` ${basis}` : basis === undefined ? '' : '/30 d';
+  return '';
 }
 
 const hasFlaw = ({ misses }: ComparedDesign, ...ids: readonly string[]): boolean =>
