@@ -21,21 +21,22 @@ const isSize = (id: string): boolean => ['size', 'provision.dataBytes', 'provisi
 const isPrice = (id: string): boolean => /^cost(?:\.(?:storage|monthly|total|usage\w+))?$/.test(id);
 
 /**
- * Whether a metric is the size or the cost of dedup keys that are stored in the application's own rows instead of a
+ * Whether a metric is the count, size or cost of dedup keys that are stored in the application's own rows instead of a
  * separate table. The cost is estimated only if the design uses a unique index, and not if it uses an upsert.
  */
 export function measuresOwnKeys({ profile, selected }: Plan, id: string): boolean {
   const design = designOf(selected);
-  return keepsKeysInOwnRows(profile, design) && (isSize(id) || (isPrice(id) && design.hasUniqueRow === true));
+  return (
+    keepsKeysInOwnRows(profile, design) &&
+    (isSize(id) || id === 'rows' || (isPrice(id) && design.hasUniqueRow === true))
+  );
 }
 
 function describeOwnKeys(plan: Plan, id: string): string {
   const retention = plan.profile.inputs.get('inbox.rowRetention')?.value;
-  const unstated = id === 'size' ? '30 d' : 'one year';
-  const keys = `the keys of ${typeof retention === 'number' ? printEstimate(retention, 's') : unstated}`;
-  return isPrice(id)
-    ? `The price covers storing ${keys}, but not writing them`
-    : `In this plan, ${id} counts ${keys}, but not the rest of your rows`;
+  const keys = `the keys of ${typeof retention === 'number' ? printEstimate(retention, 's') : 'one year'}`;
+  if (isPrice(id)) return `The price covers storing ${keys}, but not writing them`;
+  return `In this plan, ${id} counts ${keys}${isSize(id) ? ', but not the rest of your rows' : ''}`;
 }
 
 /**

@@ -55,7 +55,7 @@ const priceRequirement = 'it needs --cost, a known size, every price and an inst
 export const missingFigureReasons: Readonly<Record<HeadlineId, string>> = {
   duplicates: 'no cause has a known rate',
   window: 'it needs a design that keeps keys for a known time',
-  rows: tableRequirement,
+  rows: 'it needs a throughput',
   size: 'it needs a throughput',
   disk: `${tableRequirement}, in a store whose disk you provision`,
   ram: 'it needs a throughput and an in-memory store, such as Redis',

@@ -1,6 +1,10 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { check, explain, loadProfile, plan, type ProfileValues, renderText } from '../../src/index.ts';
+import { readSavedPlan } from '../../src/gate/index.ts';
+import { check, explain, loadProfile, plan, type ProfileValues, summarize } from '../../src/index.ts';
 import { runInMemory } from '../cli/program.ts';
+import { locateRelease } from '../released/releases.ts';
 
 const planOf = (values: ProfileValues) => plan(loadProfile({ values }), { details: false });
 const judge = async (values: ProfileValues, ...budgets: string[]) => (await check(planOf(values), { budgets })).budgets;
@@ -20,13 +24,15 @@ describe.each([
 ])('keys in the rows of %s', (database, bytes) => {
   const perDay = 250 * 86_400 * bytes;
 
-  test('are counted over 30 d in size, and over one year in provision.dataBytes', async () => {
-    const limits = ['size <= 1 GB', 'size <= 70 GB', 'provision.dataBytes <= 70 GB', 'provision.dataBytes <= 1 TB'];
-    expect(await judge({ ...insert, database }, ...limits)).toMatchObject([
-      expectVerdict('broken', 30 * perDay, 'keys of 30 d'),
-      expectVerdict('met', 30 * perDay, 'keys of 30 d'),
+  test('are counted over one year', async () => {
+    const limits = ['size <= 70 GB', 'size <= 1 TB', 'provision.dataBytes <= 70 GB', 'provision.dataBytes <= 1 TB'];
+    expect(await judge({ ...insert, database }, ...limits, 'rows <= 7e9', 'rows <= 8e9')).toMatchObject([
       expectVerdict('broken', 365 * perDay, 'keys of one year'),
       expectVerdict('met', 365 * perDay, 'keys of one year'),
+      expectVerdict('broken', 365 * perDay, 'keys of one year'),
+      expectVerdict('met', 365 * perDay, 'keys of one year'),
+      expectVerdict('broken', 365 * 250 * 86_400, 'keys of one year'),
+      expectVerdict('met', 365 * 250 * 86_400, 'keys of one year'),
     ]);
   });
 
@@ -36,18 +42,43 @@ describe.each([
     ]);
   });
 
-  test('are shown with their size over 30 d in the summary and in explain', () => {
+  test('have the period of an uncleaned table in JSON and in explain', () => {
     const planned = planOf({ ...insert, database });
-    for (const text of [renderText(planned), explain(planned, 'size')])
-      expect(text?.replaceAll(/\s+/g, ' ')).toContain(`${((30 * perDay) / 1e9).toFixed(1)} GB`);
+    expect(summarize(planned).qualifiers).toMatchObject({ rows: 'after one year', size: 'after one year' });
+    expect(explain(planned, 'size')).toContain(`${Math.round((365 * perDay) / 1e9)} GB in a year`);
   });
+});
+
+test.each([
+  // 50 keys/s of 95 B pass 20 GB on day 49, and 5 keys/s take 15 GB in a year.
+  ['50/s', 'broken'],
+  ['5/s', 'met'],
+])('a limit of 20 GB on a unique key at %s is %s', async (throughput, outcome) => {
+  expect(await judge({ ...insert, throughput }, 'size <= 20 GB')).toMatchObject([{ outcome }]);
+});
+
+test('a unique key and the outbox beside it are counted together', () => {
+  const planned = planOf({ ...insert, effect: ['insert', 'publish'], design: 'unique-key' });
+  const { size, rows, qualifiers } = summarize(planned);
+  const keys = 365 * 250 * 86_400;
+  expect(rows).toBeCloseTo(keys + (planned.figures.get('consumerOutbox.rows')?.value ?? Number.NaN), -1);
+  expect(size).toBeGreaterThan(keys * (30 + 45 / 0.69));
+  expect(qualifiers).toMatchObject({ rows: 'after one year', size: 'after one year' });
+});
+
+test.each(['35b5c4e', '58a444e'])('a unique key that %s saved for 30 d is read for one year', (release) => {
+  const text = readFileSync(join(locateRelease(release), 'plans/saved-unique-key.json'), 'utf8');
+  const size = { value: expect.closeTo(35 * 86_400 * 365 * (30 + 45 / 0.69), 0), grows: true };
+  expect(readSavedPlan(text)).toMatchObject({ document: { headline: { size }, results: { size } } });
 });
 
 test('the summary says what each passed budget of a unique key leaves out', async () => {
   const flags = '--source stripe --database postgres --throughput 100/day --effect insert --cost aws'.split(' ');
   const { code, stdout } = await runInMemory(['plan', ...flags, '--budget=size <= 50 GB', '--budget=cost <= 500 USD']);
   expect(code).toBe(0);
-  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(/2 passed.*keys of 30 d.*keys of one year, but not writing them/);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /2 passed.*keys of one year, but not the rest.*keys of one year, but not writing them/,
+  );
 });
 
 test.each(['size', 'provision.dataBytes', 'inbox.bytes'])(

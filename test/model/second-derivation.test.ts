@@ -237,6 +237,7 @@ const linear = words(`
   {inbox,outbox}.{maxRows,weekdayBytes} {plain,partitioned,expiring,calls,claims,short}Table.{maxRows,weekdayBytes}
   inbox.backlogRows {plain,partitioned,expiring,calls,claims}Table.backlogRows
   narrowCheck.{backlogRows,outageBytes} outage.inboxGrowth uniqueKey.{monthBytes,bytes} warehouse.monthBytes
+  uniqueKey.{rows,totalBytes}
   inbox.{coveringRows,coveringBytes} narrowCheck.limit consumer.instanceRate lease.deadLetteredPerDay
   outbox.{backlog,restartBacklog,rows,bytes,peakBytes,insertsPerSecond,updatesPerSecond,deletesPerSecond}
   outbox.{deadRows,deadEntries,replayMean,replayWorst,copiedPerDay} duplicates.outboxRelayWorst

@@ -462,6 +462,8 @@ function uniqueKeyOf(inputs: Inputs, known: Inputs) {
   const rival = longestOf(small, row * shortestOf(read(inputs, 'inbox.small.insertRate'), 300) * 2_592_000, inbox);
   return {
     'uniqueKey.bytesPerRow': row,
+    'uniqueKey.rows': read(known, 'inbox.insertsPerSecond') * firstGiven(kept, 365 * DAY),
+    'uniqueKey.totalBytes': after(firstGiven(kept, 365 * DAY)),
     'uniqueKey.monthBytes': after(2_592_000),
     'uniqueKey.bytes': bytes,
     'uniqueKey.limit': onlyWith(key, shortestOf(rival, read(inputs, 'inbox.availableDisk'))),

@@ -45,15 +45,9 @@ export function listTableSets(): readonly (readonly TableSpec[])[] {
   return [...new Map(sets.map((tables) => [joinKeys(tables), tables])).values()];
 }
 
-/**
- * The formula for the number of rows in the user's own table. If no retention is set, one year of inserts is counted,
- * as for a table without cleanup.
- */
-const ownRows = 'inbox.insertsPerSecond * either(inbox.rowRetention, oneYear)';
-
 const keySizes: Readonly<Record<KeyPlace, string>> = {
-  'unique-index': `${ownRows} * either(uniqueKey.bytesPerRow, uniqueKey.length)`,
-  'written-row': `${ownRows} * uniqueKey.length`,
+  'unique-index': 'uniqueKey.rows * either(uniqueKey.bytesPerRow, uniqueKey.length)',
+  'written-row': 'uniqueKey.rows * uniqueKey.length',
   'state-store': 'narrowCheck.bytes',
 };
 

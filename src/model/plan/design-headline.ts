@@ -38,7 +38,7 @@ export function measureDesign(plan: Plan, design: Design): Headline {
   const isPriced = plan.cost !== undefined && (hasTables || design.hasUniqueRow !== true);
   const price = hasTables ? own?.monthly : 0;
   const values: readonly (readonly [HeadlineId, number | undefined])[] = [
-    ['size', figures.size?.basis === undefined ? (own?.bytes ?? figures.size?.value) : figures.size.value],
+    ['size', (design.hasUniqueRow || figures.size?.basis ? undefined : own?.bytes) ?? figures.size?.value],
     ['writes', own?.writesPerSecond ?? figures.writes?.value],
     ['disk', own?.diskBytes],
     ['ram', own?.diskBytes === undefined ? own?.memoryBytes : undefined],

@@ -17,10 +17,9 @@ export type LoadMeasure = Extract<Measure, 'bill' | 'iops' | 'writes'>;
 export const isPerShard = (measure: Measure | HeadlineId): boolean =>
   ['iops', 'vcpus', 'ram', 'disk'].includes(measure);
 
-/** The total over all shards. NaN if it is unknown, or if only its growth per 30 days is known. */
+/** The total over all shards. NaN if it is unknown. */
 export function readExpense({ figures, shards, isStateless }: Expenses, measure: Measure): number {
-  const { value = isStateless && measure === 'size' ? 0 : Number.NaN, basis } = figures[measure] ?? {};
-  if (basis === 'per 30 d' || basis === 'after 30 d') return Number.NaN;
+  const { value = isStateless && measure === 'size' ? 0 : Number.NaN } = figures[measure] ?? {};
   return isPerShard(measure) ? shards * value : value;
 }
 

@@ -1,5 +1,3 @@
-import type { Design } from '../designs/design.ts';
-import { lacksRowRetention } from '../designs/key-place.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { isUncleaned } from '../tables/uncleaned.ts';
@@ -17,11 +15,11 @@ const sizeUnits: ReadonlySet<string> = new Set(['row', 'page', 'B']);
  * Marks metrics as growing lower bounds, in place: the windows and row counts of tables that have no cleanup, and every
  * size that is computed from those row counts.
  */
-export function markGrowing(profile: Profile, selected: Design, figures: Map<string, Figure>): void {
+export function markGrowing(profile: Profile, figures: Map<string, Figure>): void {
   const uncleaned = metricsByRole.filter(([role]) => isUncleaned(profile, role));
   const read = (id: string): number => figures.get(id)?.value ?? Number.NaN;
   const ids = new Set<string>(uncleaned.flatMap(([, , rows]) => rows));
-  if (lacksRowRetention(profile, selected)) ids.add('provision.dataBytes');
+  if (!profile.inputs.has('inbox.rowRetention')) ids.add('uniqueKey.rows');
   // A store can evict keys even without cleanup. So the keys in memory and the windows are marked only if they reach
   // the full values of the uncleaned table.
   if (ids.has('inbox.rows') && read('memory.rows') > 0.999 * read('inbox.rows')) ids.add('memory.rows');

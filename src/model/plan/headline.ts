@@ -70,11 +70,14 @@ const isPerPartition = (subject: Subject): boolean =>
 /** Whether the subject includes a unique key in the user's own rows. Beside an outbox, one without a size is left out. */
 const isUniqueKey = ({ design, tables, figures }: Subject): boolean =>
   design.hasUniqueRow === true &&
-  tables.every((table) => table === consumerOutboxTable && figures.get('uniqueKey.bytes') !== undefined);
+  tables.every((table) => table === consumerOutboxTable && figures.get('uniqueKey.totalBytes') !== undefined);
+
+/** The key is written with the user's own row, so it adds no write. */
+const uniqueKeyMetrics = { rows: ['uniqueKey.rows'], bytes: ['uniqueKey.totalBytes'], writesPerSecond: [] } as const;
 
 function selectState(subject: Subject, name: 'rows' | 'bytes' | 'writesPerSecond'): readonly string[] {
   const { design, tables } = subject;
-  const ofKey = isUniqueKey(subject) && name === 'bytes' ? ['uniqueKey.bytes'] : [];
+  const ofKey = isUniqueKey(subject) ? uniqueKeyMetrics[name] : [];
   // A stream processor keeps the keys in its own state.
   if (tables.length === 0) return hasDedupTable(design) ? [`narrowCheck.${name}`] : ofKey;
   if (name === 'writesPerSecond') return tables.map((table) => metricOf(table, name));
@@ -123,15 +126,6 @@ export const headlineDeclarations: Readonly<Record<HeadlineId, Declaration>> = {
   bill: { label: 'monthly bill', unit: 'USD', select: selectPrice('cost.total') },
 };
 
-function findBasis(subject: Subject, id: HeadlineId): HeadlineFigure['basis'] {
-  if (id !== 'rows' && id !== 'size') return undefined;
-  if (isPerPartition(subject)) return 'per partition';
-  if (!isUniqueKey(subject) || subject.profile.inputs.has('inbox.rowRetention')) return undefined;
-  // An outbox beside the key does not grow.
-  if (subject.tables.length === 0) return 'per 30 d';
-  return id === 'size' ? 'after 30 d' : undefined;
-}
-
 function readFigure(
   subject: Subject,
   id: HeadlineId,
@@ -142,7 +136,7 @@ function readFigure(
   // A sum with an unknown term is unknown.
   if (metrics.length === 0 || !metrics.every((metric) => Number.isFinite(read(metric)))) return undefined;
   const { bound, grows } = metrics.map((metric) => subject.figures.get(metric)).find((each) => each?.bound) ?? {};
-  const basis = findBasis(subject, id);
+  const basis = (id === 'rows' || id === 'size') && isPerPartition(subject) ? 'per partition' : undefined;
   const value = metrics.reduce((sum, metric) => sum + read(metric), 0);
   return { label, unit, metrics, value, ...(bound && { bound }), ...(grows && { grows }), ...(basis && { basis }) };
 }

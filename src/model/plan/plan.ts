@@ -176,7 +176,7 @@ function describePlan(stated: Profile, configuration: Configuration, options: Pl
   const ofLoad = load.listFigures().filter(({ value }) => Number.isFinite(value));
   for (const figure of ofLoad) if (!figure.isStep) figures.set(figure.id, figure);
   const steps = once(() => listSteps(evaluation, ofLoad, (id) => all.has(id) && !figures.has(id)));
-  markGrowing(profile, selected, figures);
+  markGrowing(profile, figures);
   markPartialSums(judged, figures);
   markPartialLoad(profile, selected, figures);
   const dedupTableWindow =

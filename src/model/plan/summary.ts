@@ -1,8 +1,8 @@
-import { isNegligible, SECONDS } from '../../units/index.ts';
+import { isNegligible } from '../../units/index.ts';
 import { nameChoice, nameRival, nameSelected } from '../designs/choices.ts';
 import type { Design } from '../designs/design.ts';
 import { designOf } from '../designs/index.ts';
-import { findKeyPlace, keepsKeysInOwnRows, lacksRowRetention } from '../designs/key-place.ts';
+import { findKeyPlace, keepsKeysInOwnRows } from '../designs/key-place.ts';
 import { isStated, quantity } from '../inputs/profile.ts';
 import type { Finding, Level } from '../results/finding.ts';
 import {
@@ -21,9 +21,16 @@ import { planCorrected } from './plan.ts';
 /** The headline figures that are 0 for a design that stores nothing. */
 const stateFigureIds: readonly HeadlineId[] = ['rows', 'size', 'disk', 'ram', 'writes', 'vcpus', 'iops'];
 
+const ownKeyMetrics = [
+  ['rows', 'uniqueKey.rows'],
+  ['size', 'provision.dataBytes'],
+] as const;
+
+const growing = { bound: 'at-least', grows: true } as const;
+
 /**
  * Returns the headline figures, and adds numbers for two cases that a report describes in words: zeros for a design
- * that stores nothing, and the size and cost of keys that are stored in the user's own rows.
+ * that stores nothing, and the rows, size and cost of keys that are stored in the user's own rows.
  * @param ids the figures that are needed. No metric is read for another, so it may be missing or wrong.
  */
 export function measureResults(
@@ -39,24 +46,19 @@ export function measureResults(
   if (design.tables.length === 0 && findKeyPlace(source.profile, design) === undefined)
     for (const id of stateFigureIds) add(id, { value: 0, metrics: [] });
   const lacks = (id: HeadlineId): boolean => ids.includes(id) && results[id] === undefined;
-  const data = lacks('size') && keepsKeysInOwnRows(source.profile, design) && source.figures.get('provision.dataBytes');
-  if (data) {
-    const isYearly = lacksRowRetention(source.profile, design);
-    add('size', {
-      value: isYearly ? (data.value * 30 * SECONDS.day) / SECONDS.year : data.value,
-      metrics: ['provision.dataBytes'],
-      ...(isYearly && { basis: 'per 30 d' }),
-    });
-  }
+  if (keepsKeysInOwnRows(source.profile, design))
+    for (const [id, metric] of ownKeyMetrics) {
+      const figure = lacks(id) && source.figures.get(metric);
+      if (figure) add(id, { value: figure.value, metrics: [metric], ...(figure.grows && growing) });
+    }
   const cost = design.hasUniqueRow && lacks('cost') && source.figures.get('cost.monthly');
   if (cost) {
     // The price of the writes is missing, unless the store charges nothing more for them.
-    const grows = source.figures.get('provision.dataBytes')?.grows;
     add('cost', {
       value: cost.value,
       metrics: ['cost.monthly'],
-      ...((cost.bound ?? grows) && { bound: 'at-least' }),
-      ...(grows && { grows }),
+      ...(cost.bound && { bound: cost.bound }),
+      ...(source.figures.get('provision.dataBytes')?.grows && growing),
     });
   }
   return results;

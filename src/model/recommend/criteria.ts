@@ -191,8 +191,8 @@ const cheapEnough: Criterion = {
   explain: (context, { design }) => {
     if (design.hasUniqueRow) {
       const size = context.profile.inputs.has('inbox.rowRetention')
-        ? 'take {uniqueKey.bytes}'
-        : 'grow by {uniqueKey.monthBytes} a month';
+        ? 'take {uniqueKey.totalBytes}'
+        : 'grow by {uniqueKey.totalBytes} a year';
       return {
         reason: `A unique key on your own rows is simpler, but a new one would ${size}. If they already have one on the event id, you need no inbox (--design unique-key).`,
         ...evidenceOf(context, 'uniqueKey.bytes', context.value('uniqueKey.limit')),

@@ -23,10 +23,10 @@ export const spellFigure = (name: string): string => headlineIds.find((id) => id
 export const isHeadlineId = (id: string): id is HeadlineId => headlineIds.some((each) => each === id);
 
 export interface HeadlineFigure extends Pick<Figure, 'label' | 'unit' | 'value' | 'bound' | 'grows'> {
-  /** The ids of the metrics or inputs that add up to the value. If `basis` is set, the value is scaled from them. */
+  /** The ids of the metrics or inputs that add up to the value. */
   readonly metrics: readonly string[];
-  /** Set if the total is unknown, and the value is only that of one partition or of 30 days. */
-  readonly basis?: 'per partition' | 'per 30 d' | 'after 30 d';
+  /** Set if the total is unknown, and the value is only that of one partition. */
+  readonly basis?: 'per partition';
 }
 
 export type HeadlineFigures = Readonly<Partial<Record<HeadlineId, HeadlineFigure>>>;
@@ -35,15 +35,7 @@ export type HeadlineFigures = Readonly<Partial<Record<HeadlineId, HeadlineFigure
 export type Headline = { readonly design: string } & HeadlineFigures;
 
 /** The words that follow or precede a number in a summary if it is not an exact total. */
-export const qualifiers = [
-  'at least',
-  'at most',
-  'per partition',
-  'per 30 d',
-  'after 30 d',
-  'after one year',
-  'unlimited',
-] as const;
+export const qualifiers = ['at least', 'at most', 'per partition', 'after one year', 'unlimited'] as const;
 
 export type Qualifier = (typeof qualifiers)[number];
 

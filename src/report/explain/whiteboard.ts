@@ -120,8 +120,7 @@ function explainHeadline(plan: Plan, id: HeadlineId): Whiteboard {
     const [metric] = result?.metrics ?? [];
     const origin = metric === undefined ? undefined : buildWhiteboard(plan, metric);
     if (result && origin) {
-      const period = result.basis === undefined ? '' : ', which counts one year';
-      const note = `This counts only the keys in your own rows. It follows from ${metric}${period}.`;
+      const note = `This counts only the keys in your own rows. It follows from ${metric}${result.grows ? ', which counts one year' : ''}.`;
       return { ...origin, ...head, value: plainText(printHeadline(result)), notes: [note, ...fix] };
     }
     const total = id === 'duplicates' ? buildWhiteboard(plan, 'duplicates.total') : undefined;
