@@ -93,11 +93,13 @@ describe('prices', () => {
     expect((await run(createChange(priced, unpriced), gate)).code).toBe(1);
   });
 
-  it('may rise by less than a cent', async () => {
+  it('may rise by any percentage that is below 10 USD', async () => {
     const small = 'extends: kafka-to-postgres\ncost: { service: aws-rds }\n';
     const cwd = createChange(`${small}workload: { throughput: 0.1/s }\n`, `${small}workload: { throughput: 0.15/s }\n`);
     const [budget] = (await readCheck(cwd, gate)).profiles.flatMap(({ budgets }) => budgets);
-    expect(budget?.measured?.value).toBeGreaterThan(budget?.limit?.value ?? Infinity);
+    const before = budget?.baseline?.value ?? Number.NaN;
+    expect(budget?.measured?.value).toBeGreaterThan(1.4 * before);
+    expect(budget?.limit?.value).toBeCloseTo(before + 10);
     expect(budget?.outcome).toBe('met');
   });
 
