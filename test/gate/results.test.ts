@@ -135,7 +135,7 @@ describe('the worked example', () => {
 
 test.each([
   [{ effect: 'upsert' }, 'size <= 1 B', { outcome: 'met' }],
-  [{ effect: 'insert' }, 'size <= 1 PB', { outcome: 'met', note: expect.stringContaining('the keys of 30 d') }],
+  [{ effect: 'insert' }, 'size <= 1 PB', { outcome: 'met', note: expect.stringContaining('the keys of one year') }],
   [{ effect: 'insert', 'inbox.rowRetention': '30d' }, 'size <= 1 TB', { outcome: 'met' }],
   [{ effect: 'insert', 'inbox.rowRetention': '30d' }, 'cost <= 9000 USD', { outcome: 'met' }],
   [{ window: 'forever' }, 'size <= 1 PB', { outcome: 'broken' }],
