@@ -206,6 +206,7 @@ const defineRequirementFields = (
     isBuiltIn: switchedOn,
     isOfBroker: switchedOn,
     isAboutAcks: switchedOn,
+    needsReplay: switchedOn,
     runtime: v.exactOptional(v.picklist(['function', 'kcl'])),
     skipsFailures: switchedOn,
   });

@@ -1,7 +1,7 @@
 // Reads from a plan what its reports compute when they need it.
 import { makesInfeasible } from '../../src/model/capacity/check.ts';
 import { listShortfalls } from '../../src/model/capacity/feasibility.ts';
-import { designOf, listTables, type Plan } from '../../src/model/index.ts';
+import { contextOf, designOf, listTables, type Plan } from '../../src/model/index.ts';
 import { plainText } from '../../src/report/content.ts';
 import { listSteps } from '../../src/report/steps/index.ts';
 

@@ -70,10 +70,24 @@ const handlesAcks = (profile: Profile): boolean =>
   isReadByEngine(profile) ||
   (isStated(profile, 'practices.progress') && flag(profile, 'source.deadLetters') === true);
 
+/** Whether the source can deliver a message again after its acknowledgement. */
+export const canReplay = (profile: Profile): boolean =>
+  !isQueue(profile) || flag(profile, 'source.retainsAcknowledged') === true;
+
 function concerns(profile: Profile, design: Design, requirement: SystemRequirement): boolean {
-  const { designs, unless = [], onlyWith, onlyWhen, exceptWhen, aboveBatch = 0, isAboutAcks } = requirement;
+  const {
+    designs,
+    unless = [],
+    onlyWith,
+    onlyWhen,
+    exceptWhen,
+    aboveBatch = 0,
+    isAboutAcks,
+    needsReplay,
+  } = requirement;
   return (
     !(isAboutAcks && handlesAcks(profile)) &&
+    (!needsReplay || canReplay(profile)) &&
     (designs?.some((name) => listDesignNames(design).includes(name)) ?? true) &&
     (onlyWith?.some((path) => isStated(profile, path)) ?? true) &&
     (onlyWhen === undefined || hasValue(profile, onlyWhen)) &&

@@ -151,7 +151,7 @@ function explainUniqueRow(context: DesignContext): Rationale {
     reason: `An inbox table would stop growing, but would ${describeInbox(context)}, and need a cleanup job.`,
     reasons: [
       'A duplicate finds its row already written, for as long as that row exists.',
-      'The key and its index add {uniqueKey.monthBytes} to your table in 30 days.',
+      'The key and its index add {uniqueKey.bytesPerRow} to your table.',
       'It rejects {duplicates.total} as duplicates.',
     ],
     uncovered: [describeOtherEffects(profile), 'Duplicates that arrive after their row was deleted or archived.'],

@@ -194,6 +194,8 @@ export interface SystemRequirement {
    * profile states when they are sent and has dead letters.
    */
   readonly isAboutAcks?: true;
+  /** The step makes up for lost writes by a replay. If the source has none, the loss is a risk of the plan instead. */
+  readonly needsReplay?: true;
   /** The requirement concerns only a serverless function or the KCL. The summary omits it unless the profile names that. */
   readonly runtime?: 'function' | 'kcl';
 }

@@ -10,7 +10,14 @@ import { batchInput } from '../recommend/scale.ts';
 import type { Plan } from '../results/plan.ts';
 import type { Miss } from '../results/summary.ts';
 import { partitionedTable, partitionLength } from '../tables/inbox.ts';
-import { type ComparedDesign, createSide, measureRow, measureWith, type Side } from './compared-design.ts';
+import {
+  type ComparedDesign,
+  createSide,
+  measureRow,
+  measureWith,
+  type Side,
+  isPartitioned,
+} from './compared-design.ts';
 import { addCoveringInbox } from './covering-inbox.ts';
 import { isClearlyCheaper, type LoadMeasure, needsFarLess } from './expense.ts';
 import { measureFilter } from './headline.ts';
@@ -108,7 +115,8 @@ const listContenders = (side: Side): readonly ComparedDesign[] =>
 const deservesRow = ({ plan, context }: Side, row: ComparedDesign, recommended: ComparedDesign): boolean =>
   (findKeyTable(recommended.design) !== undefined &&
     (recommended.design !== findPlainInbox(plan.profile) || exceededSmallLimit(context) !== undefined)) ||
-  needsFarLess(row, recommended, 'size') ||
+  // Beside a key that grows for a year, a partitioned inbox shows nothing that the plain one does not.
+  (needsFarLess(row, recommended, 'size') && !(recommended.figures.size?.grows && isPartitioned(row))) ||
   needsFarLess(row, recommended, 'iops') ||
   isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended]));
 

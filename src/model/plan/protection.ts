@@ -49,7 +49,7 @@ export function assessProtection({ profile, selected: { key }, verdict }: Assess
       weaknessOf(context, design),
       guarantees.indexOf(guaranteeSecondEffect(profile, design)),
       // Ahead of claims and separate keys, which any crash of a consumer exposes.
-      losesWritesInFailover(profile, design) ? 0.1 : 0,
+      losesWritesInFailover(profile) ? 0.1 : 0,
     ),
     ignored: toleratesDuplicates(profile) ? [] : listIgnored(design),
     risks: listRisks(context, design, requirements),

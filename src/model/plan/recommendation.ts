@@ -41,7 +41,7 @@ export function recommend(
         `A crash or a timeout between the ${findLaterCall(profile)} and its mark, which repeats it.`,
       ),
       ...when(
-        losesWritesInFailover(profile, design),
+        losesWritesInFailover(profile),
         'A failover of the database, which loses recent writes. The source cannot replay their messages.',
       ),
     ],

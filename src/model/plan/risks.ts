@@ -73,7 +73,7 @@ export function listRisks(
   });
   const ofQueue = [
     ...(skipsDeadLetters(context.profile) ? [readRisk('no-delivery-limit')] : []),
-    ...(losesWritesInFailover(context.profile, design) ? [readRisk('failover-loses')] : []),
+    ...(losesWritesInFailover(context.profile) ? [readRisk('failover-loses')] : []),
   ].map((risk) => measure(risk, false));
   const byId = new Map<string, Risk>();
   for (const risk of [...ofDesign, ...ofQueue, ...ofVerdict]) {

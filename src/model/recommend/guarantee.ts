@@ -1,15 +1,15 @@
 import type { DuplicateCause } from '../delivery/delays.ts';
-import { isQueue } from '../delivery/deliveries.ts';
 import { usesOutbox } from '../delivery/relay.ts';
 import { resendsNothing, findSystemWithoutIdempotence } from '../delivery/resends.ts';
 import { removesRetries } from '../delivery/retries.ts';
 import { hasProviderKey } from '../designs/condition.ts';
+import { canReplay } from '../designs/setup.ts';
 import { type Design, type DesignContext, hasSeparateKeys, hasTable } from '../designs/design.ts';
 import { guaranteeSecondEffect } from '../designs/second-effect.ts';
 import { toleratesDuplicates } from '../designs/stateless.ts';
 import { classifyEffect } from '../inputs/effect.ts';
 import { memoizeBy } from '../inputs/memoize.ts';
-import { choice, flag, type Profile, readOptionalChoice } from '../inputs/profile.ts';
+import { choice, type Profile, readOptionalChoice } from '../inputs/profile.ts';
 import type { Guarantee } from '../results/protection.ts';
 
 /** From the strongest to the weakest. */
@@ -51,24 +51,21 @@ const findGuarantee = memoizeBy((profile, design: Design): Guarantee => {
  * Whether a failover of the handler's database loses writes whose messages the source cannot replay. No design prevents
  * that, so it lowers the reported guarantee, but plays no part in the choice of a design.
  */
-export function losesWritesInFailover(profile: Profile, _design: Design): boolean {
-  const [requires, replay] = [profile.systems?.effect?.requires ?? [], 'replay-after-failover'];
+export function losesWritesInFailover(profile: Profile): boolean {
   return (
-    requires.some(({ id }) => id === replay) &&
-    !requires.some(({ replaces }) => replaces?.includes(replay)) &&
+    profile.systems?.effect?.requires?.some(({ needsReplay }) => needsReplay) === true &&
     [choice(profile, 'effect.kind'), readOptionalChoice(profile, 'effect.then')]
       .map(classifyEffect)
       .includes('write') &&
     choice(profile, 'effect.harm') !== 'none' &&
-    isQueue(profile) &&
-    flag(profile, 'source.retainsAcknowledged') !== true
+    !canReplay(profile)
   );
 }
 
 /** The weakest guarantee of the handler's effects and of their database, which is the one that a plan reports. */
 export function guaranteeHandler(context: DesignContext, design: Design): Guarantee {
   const all = [guaranteeOf(context, design), guaranteeSecondEffect(context.profile, design)];
-  if (losesWritesInFailover(context.profile, design)) all.push('separate-store');
+  if (losesWritesInFailover(context.profile)) all.push('separate-store');
   return guarantees.findLast((each) => all.includes(each)) ?? 'none';
 }
 

@@ -58,7 +58,7 @@ function verdictOf(
     name,
     uncovered:
       describeGaps(context.profile, design) +
-      (losesWritesInFailover(context.profile, design) ? '; writes that a failover loses' : ''),
+      (losesWritesInFailover(context.profile) ? '; writes that a failover loses' : ''),
     conditions,
     figures: Object.fromEntries(figures.filter(([, figure]) => context.value(figure) !== undefined)),
     possible,

@@ -6,7 +6,7 @@ import {
   weighAssumptions,
   weighProblem,
 } from '../../model/index.ts';
-import { isFromPreset, lowerFirst } from '../../model/inputs.ts';
+import { isFromPreset, lowerFirst, printChoice } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
 import { endSentence, withFlags, withInputs } from './input-hints.ts';
 
@@ -55,7 +55,7 @@ function addStatedValue(assumption: Assumption, stated: Plan, fixed: Plan): Assu
   const { input, text } = assumption;
   const [before, after] = [stated, fixed].map(({ profile }) => profile.inputs.get(input));
   return before?.origin.kind === 'system' && before.written !== after?.written
-    ? { ...assumption, text: `${text} with the fix, and ${before.written} without it` }
+    ? { ...assumption, text: `${text} with the fix, and ${printChoice(input, before.written)} without it` }
     : assumption;
 }
 

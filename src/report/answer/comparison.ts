@@ -71,11 +71,9 @@ function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignCompari
   return window ? `${name}, your ${printEstimate(window, 's')}` : [prefix, name];
 }
 
-/** The suffix of a metric that is not a total, such as "/30 d". It is abbreviated, so that the last column fits. */
-function printBasis({ basis, unit }: HeadlineFigure, partition: string): string {
-  if (basis === 'per partition') return unit === 'row' ? `/${partition}` : '/row';
-  return '';
-}
+/** The suffix of a metric that is not a total, such as "/partition". */
+const printBasis = ({ basis, unit }: HeadlineFigure, partition: string): string =>
+  basis === undefined ? '' : `/${unit === 'row' ? partition : 'row'}`;
 
 const hasFlaw = ({ misses }: ComparedDesign, ...ids: readonly string[]): boolean =>
   misses.some(({ kind, id }) => kind === 'flaw' && ids.includes(id));

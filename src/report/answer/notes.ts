@@ -91,11 +91,11 @@ function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
 function describeAddedCost(plan: Plan, { budgets }: Gate): readonly Text[] {
   const { cost, bill } = readResults(plan);
   if (cost === undefined || !budgets.some(({ figures }) => figures.includes('cost'))) return [];
-  const share =
-    cost.metrics.includes('cost.usageMonthly') && plan.cost?.instance ? ", the design's share of the capacity" : '';
   const whole =
     bill === undefined ? [] : [' A budget on ', { code: 'bill' }, ' limits the whole ', printHeadline(bill), '.'];
-  return [[{ code: 'cost' }, ' is the added cost: ', printHeadline(cost), ` a month${share}.`, ...whole].flat()];
+  return [
+    [{ code: 'cost' }, ' is the bill less the bill without dedup: ', printHeadline(cost), ' a month.', ...whole].flat(),
+  ];
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   hasSeparateKeys,
   hasTable,
   ignoresDuplicates,
+  losesWritesInFailover,
   nameEffect,
   type Plan,
   repeatsLaterCall,
@@ -48,6 +49,9 @@ export function describeResidual(plan: Plan, design: Design): Text | undefined {
       : undefined,
     hasSeparateKeys(profile, design)
       ? `A crash can lose or repeat a message, because ${storeName(profile)} cannot join the effect's transaction.`
+      : undefined,
+    losesWritesInFailover(profile)
+      ? 'A failover of Redis can lose recent writes whose messages are already acknowledged. To prevent that, use MemoryDB, or have those messages sent again.'
       : undefined,
     guarantee === 'partial' ? 'A message that is published twice is applied twice.' : undefined,
     guarantee === 'reconciled'

@@ -75,15 +75,16 @@ function describeBareKeys(plan: Plan, design: Design): readonly Text[] {
   const { size } = readResults(plan);
   if (design.key !== plan.selected.key || size === undefined) return [];
   const data = plan.profile.systems?.effect?.rowId === undefined ? 'table' : 'data';
-  const place = size.basis === undefined ? 'the rows of {inbox.rowRetention}' : `your ${data} every 30 days`;
+  const place = size.grows ? `your ${data} in a year` : 'the rows of {inbox.rowRetention}';
   const length = printEstimate(inputNumber(plan.profile, 'uniqueKey.length'), 'B');
   const added = printEstimate(size.value, 'B');
   return [templateText(`Before compression, a key of ${length} adds ${added} to ${place}.`, plan)];
 }
 
 export function describeMerge(plan: Plan, design: Design): readonly Text[] {
-  const unbounded = lacksRowRetention(plan.profile, design)
-    ? ' Without that limit, it reads every key: {warehouse.monthBytes} after 30 days, and more each day.'
+  const size = lacksRowRetention(plan.profile, design) ? readResults(plan).size : undefined;
+  const unbounded = size
+    ? ` Without that limit, it reads every key: ${printEstimate(size.value, 'B')} after a year.`
     : '';
   return boundsMerge(plan, design)
     ? [templateText(`Each one reads {warehouse.mergeBytes} of keys (--window).${unbounded}`, plan)]
@@ -91,10 +92,10 @@ export function describeMerge(plan: Plan, design: Design): readonly Text[] {
 }
 
 function describeUniqueKey(plan: Plan): Text {
-  const size = plan.profile.inputs.has('inbox.rowRetention')
-    ? '{uniqueKey.bytes} to the rows of {inbox.rowRetention}'
-    : '{uniqueKey.monthBytes} to your table every 30 days';
-  return templateText(`The key and its index add ${size}.`, plan);
+  const [rows, bytes] = ['rows', 'totalBytes'].map((name) => plan.figures.get(`uniqueKey.${name}`)?.value ?? 0);
+  const period = plan.profile.inputs.has('inbox.rowRetention') ? '{inbox.rowRetention}' : 'a year, and keep growing';
+  const added = `${printEstimate(bytes ?? 0, 'B')} to the ${printEstimate(rows ?? 0, 'row')}`;
+  return templateText(`The key and its index add ${added} of ${period}.`, plan);
 }
 
 function describeDesignSize(plan: Plan, design: Design): readonly Text[] {

@@ -72,6 +72,8 @@ const listSaved = (one: ComparedDesign, other: ComparedDesign, load: LoadMeasure
     .map((measure): readonly [string, string?] => {
       // The table has write units in place of writes, if the store bills by them.
       const units = (readUnits(other) ?? 0) - (readUnits(one) ?? Infinity);
+      if (measure === 'size' && (one.figures.size?.grows || other.figures.size?.grows))
+        return [differences.size(readExpense(other, measure), readExpense(one, measure))[0], 'after a year'];
       return measure === 'writes' && units > 0
         ? [printEstimate(round(units, 3), '1'), 'write units/s']
         : differences[measure](readExpense(other, measure), readExpense(one, measure));
@@ -86,7 +88,8 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
     one.reach.resends > other.reach.resends
       ? 'catches later resends'
       : one.reach.replays > other.reach.replays && 'catches older replays',
-    other.figures.size?.basis?.endsWith('30 d') === true &&
+    other.figures.size?.grows === true &&
+      one.figures.size?.grows !== true &&
       one.figures.window !== undefined &&
       'stops growing after its window',
     needsEventTime(other) && !needsEventTime(one) && 'does not rely on event times',
@@ -96,7 +99,8 @@ export function listGains(one: ComparedDesign, other: ComparedDesign, load: Load
 
 /** Says that stored offsets are smaller than an inbox because they keep ids for less time, and why that is enough. */
 function describeShorterWindow(toBuild: ComparedDesign, inbox: ComparedDesign | undefined): string | undefined {
-  if (inbox === undefined || !hasTable(toBuild.design, 'offsets') || !needsLess(toBuild, inbox, 'size')) return undefined;
+  if (inbox === undefined || !hasTable(toBuild.design, 'offsets') || !needsLess(toBuild, inbox, 'size'))
+    return undefined;
   if (!hasDedupTable(toBuild.design)) return 'It is smaller because it keeps no ids: offsets catch every replay.';
   const [own, other] = [toBuild.reach.resends, inbox.reach.resends];
   return own < other && other < Infinity

@@ -212,7 +212,7 @@ function describeRisk(plan: Plan, verdict: DesignVerdict): HopNote | undefined {
   const call = repeatsLaterCall(plan.profile) && findLaterCall(plan.profile);
   if (call && !hasSeparateKeys(plan.profile, designOf(verdict)))
     return { tone: 'warning', text: `A ${call} that a crash interrupts is repeated` };
-  if (losesWritesInFailover(plan.profile, designOf(verdict)) && !hasSeparateKeys(plan.profile, designOf(verdict)))
+  if (losesWritesInFailover(plan.profile) && !hasSeparateKeys(plan.profile, designOf(verdict)))
     return { tone: 'warning', text: 'A failover loses recent writes' };
   if (verdict.guarantee === 'separate-store') {
     const store = fillTemplate(storeName(plan.profile), plan);

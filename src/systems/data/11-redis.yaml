@@ -34,8 +34,8 @@ systems:
         role: effect
         designs: [keyed-inbox, natural-idempotence]
         fact: asynchronous-replication
-        onlyWhen: { path: source.kind, is: [log] }
-        text: After a Redis failover, rewind the consumer to before the last write that the replica had
+        needsReplay: true
+        text: After a Redis failover, replay from a point before the last replicated write
         because: replication is asynchronous and loses acknowledged writes
       - id: same-hash-tag
         owner: table

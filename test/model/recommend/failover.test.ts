@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { check, loadProfile, type Plan, plan, type ProfileValues } from '../../../src/index.ts';
-import { assessProtection, designOf, losesWritesInFailover } from '../../../src/model/index.ts';
+import { assessProtection, losesWritesInFailover } from '../../../src/model/index.ts';
 
 const planService = (values: ProfileValues): Plan =>
   plan(loadProfile({ values: { source: 'sqs', database: 'redis', throughput: '200/s', ...values } }));
@@ -19,7 +19,7 @@ test.each<ProfileValues>([
   { store: 'memorydb' },
 ])('a failover of Redis behind a queue loses writes: %j', async (values) => {
   const planned = planService(values);
-  expect(losesWritesInFailover(planned.profile, designOf(planned.selected))).toBe(true);
+  expect(losesWritesInFailover(planned.profile)).toBe(true);
   expect(planned.recommendation.guarantee).toBe('separate-store');
   expect(planned.recommendation.uncovered.filter(mentionsLoss)).toHaveLength(1);
   expect(planned.designs.map(({ guarantee }) => guarantee)).not.toContain('full');
@@ -41,7 +41,7 @@ test.each<[ProfileValues, string]>([
   [{ database: 'postgres', store: 'redis' }, 'separate-store'],
 ])('a failover loses no write for good with %j', (values, guarantee) => {
   const planned = planService(values);
-  expect(losesWritesInFailover(planned.profile, designOf(planned.selected))).toBe(false);
+  expect(losesWritesInFailover(planned.profile)).toBe(false);
   expect(assessProtection(planned).guarantee).toBe(guarantee);
 });
 
