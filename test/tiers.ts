@@ -49,7 +49,7 @@ export const slow: readonly string[] = [
   'report/explain/whiteboard',
   'report/fleet/{machine-forms,read-forms}',
   'report/note/{any-service,design-note,rival}',
-  'report/plan/{answer,comparison,decide,design-review,fairness,form,length,money,moved-keys,names}',
+  'report/plan/{answer,comparison,decide,design-review,fairness,form,money,moved-keys,names}',
   'report/plan/{partition-interval,ranges,rivals,sayable,steps}',
   'systems/{broker-behavior,defaults,horizons,product-conditions,production-advice,reach-the-plan,redelivery}',
   'systems/requirements',

@@ -18,7 +18,11 @@ const replies = {
     wait: (time) => `Report the record as failed, with retries that last longer than ${time}.`,
   },
   queue: {
-    wait: (time) => `Set its visibility timeout or redelivery delay to ${time}. This uses one of its deliveries.`,
+    wait: (time) =>
+      `Set the message's visibility timeout or redelivery delay to ${time}. This uses one of its deliveries.`,
+  },
+  'service-bus': {
+    wait: (time) => `Service Bus redelivers an abandoned message at once, so keep it locked for ${time} and try again.`,
   },
   rabbitmq: {
     wait: (time) =>
@@ -68,7 +72,7 @@ function listReplies({ profile }: Plan): readonly Replies[] {
   if (readOptionalChoice(profile, 'consumer.framework') === 'celery') return [replies.celery];
   if (system === undefined) return [replies.queue, replies.rabbitmq, replies.http];
   if (system === 'bullmq' || system === 'sidekiq') return [replies.job];
-  return [system === 'rabbitmq' || system === 'mqtt' ? replies[system] : replies.queue];
+  return [system === 'rabbitmq' || system === 'mqtt' || system === 'service-bus' ? replies[system] : replies.queue];
 }
 
 export const describeAcknowledgement = (plan: Plan): readonly string[] =>

@@ -166,8 +166,7 @@ function requireDurableCommits(profile: Profile, design: Design): readonly Setup
     (classifyEffect(choice(profile, 'effect.kind')) === 'write' &&
       (effect === undefined ? flag(profile, 'effect.transactional') === true : databaseOf(profile)?.medium === 'disk'));
   const seeks = design.id === 'stored-position' && !isReadByLambda(profile);
-  const keepsClaims =
-    hasTable(design, 'claims') && storeOf(profile).medium === 'disk' && storeOf(profile).load !== undefined;
+  const keepsClaims = hasTable(design, 'claims') && storeOf(profile).medium === 'disk' && storeOf(profile).id !== '';
   if ((!writesToDatabase && !keepsClaims) || seeks || design.acknowledgesFirst) return [];
   const rewind = choice(profile, 'source.kind') === 'log' ? ' until you rewind the consumer' : '';
   const harm = writesToDatabase ? `acknowledged messages are lost${rewind}` : 'a lost claim lets a duplicate through';

@@ -148,7 +148,7 @@ function insertsOneRow({ profile }: DesignContext): Condition {
 function explainUniqueRow(context: DesignContext): Rationale {
   const { profile } = context;
   return {
-    reason: `An inbox table would stop growing, but would ${describeInbox(context)}, and need a cleanup job.`,
+    reason: `It needs no table of ids and no job to clean it, but grows with your rows. An inbox table would stop growing, and would ${describeInbox(context)}.`,
     reasons: [
       'A duplicate finds its row already written, for as long as that row exists.',
       'The key and its index add {uniqueKey.bytesPerRow} to your table.',

@@ -198,6 +198,7 @@ export function tabulateDesigns(
   fixed: Plan,
   comparison: DesignComparison,
   depth: Depth,
+  rival: ComparedDesign | undefined,
 ): (Comparison & { readonly rows: readonly LabelledRow[] }) | undefined {
   const isGrowing = designOf(stated.selected).tables.some(
     (table) => table.role !== 'outbox' && stated.figures.get(metricOf(table, 'bytes'))?.grows,
@@ -206,7 +207,9 @@ export function tabulateDesigns(
   // inbox with that window, are then left out unless they are the user's own.
   const hasMerge = comparison.toBuild !== undefined && boundsMerge(fixed, comparison.toBuild.design);
   const isInbox = ({ design }: ComparedDesign): number => Number(hasTable(design, 'keys'));
-  const rows = comparison.rows
+  // On a log, even a rival that saves little has a row.
+  const unlisted = isQueue(stated.profile) ? [] : comparison.unlisted.filter((row) => row === rival);
+  const rows = [...comparison.rows, ...unlisted]
     .filter((row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')))
     .toSorted((one, other) => isInbox(other) - isInbox(one));
   const isSized = rows.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');

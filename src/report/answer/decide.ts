@@ -120,8 +120,8 @@ const questions: Readonly<Record<OpenFact, (asked: Asked) => string>> = {
     if (hasTable(toBuild.design, 'call-results'))
       return `How long does the provider retain a key? For ${period}, a crash cannot repeat a call, and you need not reconcile`;
     const price = outcome.figures.size ? `, which ${describeExpense(asked, 'size')}` : '';
-    const results = findLaterCall(toBuild.plan.profile) ? '' : ` and store each result${price}`;
-    return `Does the provider accept an idempotency key? If it keeps one for ${period}, it runs each call only once. Then send it${results}`;
+    const results = findLaterCall(toBuild.plan.profile) ? '' : `. You then store each result${price}`;
+    return `Does the provider accept an idempotency key? If it keeps keys for ${period}, a crash cannot repeat a call that has one${results}`;
   },
   'unique-key': () => "Do your rows already have a unique key on the event's id? Then use that key, and no other table",
   'state-store': ({ values, outcome }) => {

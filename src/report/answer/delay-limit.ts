@@ -20,6 +20,11 @@ const delayOf = ({ inputs }: Requirement): (typeof inputDelays)[number] | undefi
 
 const isOutage = (requirement: Requirement): boolean => delayOf(requirement)?.trigger === 'outage';
 
+/** Whether a longer outage loses messages, which no limit on duplicates implies. */
+const endsRetention = ({ figures }: Plan, requirement: Requirement): boolean =>
+  isOutage(requirement) &&
+  ['retention.longestOutage', 'sender.retryTime'].some((id) => figures.get(id)?.value === requirement.seconds);
+
 /**
  * One sentence for the delays that a dedup table must cover in sum. Requirements with the same `limit` sentence each
  * hold a part of one allowance, so their seconds are added, and the smallest total is printed.
@@ -141,7 +146,9 @@ export function describeDelays(
   // outages, but the limit for a dedup table concerns only resends and implies none.
   const [tighter] = delays
     .filter(
-      (each) => !covered.includes(each) && (usesDedupTable || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)),
+      (each) =>
+        (!covered.includes(each) || (each !== named && endsRetention(plan, each))) &&
+        (usesDedupTable || (each.seconds ?? 0) <= Math.max(seconds, SECONDS.day)),
     )
     .toSorted((one, other) => (one.seconds ?? 0) - (other.seconds ?? 0));
   const more = tighter && withFlags(plan, tighter.limit ?? '', tighter.inputs);

@@ -203,15 +203,16 @@ export function listNeeds(plan: Plan, depth: Depth): readonly Fact[] {
   const space = describeSpace(plan, selected, depth);
   const server = describeServerLoad(plan);
   const store = server ? undefined : describeStoreLoad(plan);
-  const needs = [...(space.length === 0 ? [] : [space]), ...(server ?? [])];
-  const listed = needs.flatMap((need, at) => [at === 0 ? '' : at === needs.length - 1 ? ' and ' : ', ', need].flat());
+  const load = server?.flatMap((need, at) => [at === 0 ? '' : at === server.length - 1 ? ' and ' : ', ', need].flat());
+  // The load includes the user's own writes, but the space does not include their rows.
+  const needs = [...space, ...(space.length > 0 && load ? ['; '] : []), ...(load ?? [])];
   const wal = publishesOnly(plan.profile) ? amountOf(plan, 'outbox.walPerSecond') : undefined;
   const units = describeWriteUnits(plan, selected);
   const [spare, limit] = describeSpare(plan);
   return [
     ...toFacts(
       'summary',
-      needs.length === 0 ? undefined : [countShards(plan.profile) > 1 ? 'Per shard, ' : '', ...listed, '.'],
+      needs.length === 0 ? undefined : [countShards(plan.profile) > 1 ? 'Per shard, ' : '', ...needs, '.'],
     ),
     ...toFacts('summary', spare),
     ...toFacts('summary', units),

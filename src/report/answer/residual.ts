@@ -51,7 +51,7 @@ export function describeResidual(plan: Plan, design: Design): Text | undefined {
       ? `A crash can lose or repeat a message, because ${storeName(profile)} cannot join the effect's transaction.`
       : undefined,
     losesWritesInFailover(profile)
-      ? 'A failover of Redis can lose recent writes whose messages are already acknowledged. To prevent that, use MemoryDB, or have those messages sent again.'
+      ? 'A crash or failover of Redis can lose recent writes, whose messages are already acknowledged. Use MemoryDB, unless the source can send them again.'
       : undefined,
     guarantee === 'partial' ? 'A message that is published twice is applied twice.' : undefined,
     guarantee === 'reconciled'

@@ -127,7 +127,7 @@ function describeTrade(toBuild: ComparedDesign, rival: ComparedDesign, load: Loa
   return `Compared with ${name}, it ${trade}.`;
 }
 
-/** For a rival that saves too little for a row of the table. */
+/** For a rival that saves little. */
 function dismissRival(toBuild: ComparedDesign, rival: ComparedDesign, load: LoadMeasure): string {
   const saved = listSaved(rival, toBuild, load);
   const needs = omitUndefined([
@@ -135,7 +135,7 @@ function dismissRival(toBuild: ComparedDesign, rival: ComparedDesign, load: Load
     needsEventTime(rival) ? 'the same event time in every resend' : undefined,
   ]);
   const gain = saved.length === 0 ? 'would save little' : `would save only ${joinWords(saved)}`;
-  return `${sentenceCase(nameAsAdvice(rival.design))} ${gain}${needs.length === 0 ? '' : `, and would need ${joinWords(needs)}`}.`;
+  return `${sentenceCase(hasTable(rival.design, 'offsets') ? rival.name : nameAsAdvice(rival.design))} ${gain}${needs.length === 0 ? '' : `, and would need ${joinWords(needs)}`}.`;
 }
 
 /**

@@ -80,7 +80,9 @@ function findCoverage({ horizons, figures, profile }: Plan, window: number): Cov
   }
   const retention = isFromSystem(profile, 'source.retention') ? inputNumber(profile, 'source.retention') : undefined;
   if (seconds === retention && isOpen(profile, findDelay(id)?.input ?? 'horizons.outage'))
-    return { fit: 'ample', delay: `${label} within the assumed retention of {${figure}}` };
+    return seconds === window
+      ? { fit: 'exact', delay: `${label} within the assumed retention` }
+      : { fit: 'ample', delay: `${label} within the assumed retention of {${figure}}` };
   if (seconds === window && condition === '') return { fit: 'exact', delay: label, least: `{${figure}}, for ${label}` };
   const length = findDelay(id)?.labelSaysWhen ? ` ({${figure}})` : ` up to {${figure}} late`;
   return {
@@ -123,7 +125,7 @@ function explainAssumed({ profile }: Plan, { id, metric, seconds }: AssumedDelay
   if (id === 'redelivery') return 'which covers retries for {horizon.redelivery} and leaves a week for a redrive';
   if (seconds < window) return `which covers ${findDelay(id)?.label} up to {${metric}} late`;
   if (id === 'replay')
-    return `the furthest that a replay can go back, because records can outlive the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention}`;
+    return `the furthest that a replay can go back, because a record can outlive the ${isFromSystem(profile, 'source.retention') ? 'assumed ' : ''}retention of {source.retention} by another ${printEstimate(seconds - inputNumber(profile, 'source.retention'), 's')}`;
   const kept = inputNumber(profile, 'deadLetter.longestRetention');
   const before =
     inputNumber(profile, 'deadLetter.before') > 0

@@ -12,6 +12,7 @@ import {
   nameEffect,
   type Plan,
   publishesOnly,
+  readsKafka,
   tracksProgress,
 } from '../../model/index.ts';
 import { findNativeSetting, flag, hasTrait, isFromSystem, isFunction, quantity } from '../../model/inputs.ts';
@@ -70,7 +71,7 @@ function describeSeek({ profile }: Plan, design: Design): readonly string[] {
     findOffsetsObjection(profile)
       ? 'Skip each record up to the stored offset.'
       : `After an assignment${failure}, seek to the record after the stored offset.`,
-    'Dead-letter a record that keeps failing.',
+    'Dead-letter a record that keeps failing, and store its offset.',
   ];
 }
 
@@ -112,10 +113,27 @@ function describeFailure(plan: Plan, design: Design): Template {
   return `Retry a failed one, and ${lacksDeadLetters(profile) ? 'store it for review' : 'dead-letter it'} if it keeps failing.`;
 }
 
+/** Most clients start at the newest record. The settings of a Kafka client have a step of their own. */
+const describeStart = (plan: Plan, design: Design): Template =>
+  isQueue(plan.profile) || readsKafka(plan.profile) || !acknowledges(plan, design)
+    ? undefined
+    : 'Start a new service at the oldest record.';
+
+/** For a design whose steps can put a message aside. */
+function describeRedrive(plan: Plan, design: Design): Template {
+  const { profile } = plan;
+  const isOwn = hasTable(design, 'offsets') || (acknowledges(plan, design) && !design.acknowledgesFirst);
+  const hasNone =
+    flag(profile, 'source.pushes') === true || (isQueue(profile) ? lacksDeadLetters(profile) : isFunction(profile));
+  return isOwn && !hasNone ? 'Redrive dead letters before they expire.' : undefined;
+}
+
 export function listConsumerSteps(plan: Plan, design: Design): readonly Step[] {
   const seeks = hasTable(design, 'offsets') && plan.profile.library === undefined;
   return [
     ...writeStep(plan, 'consumer', ...(seeks ? describeSeek(plan, design) : [])),
     ...writeStep(plan, 'consumer', ...describeAcknowledgement(plan, design), describeFailure(plan, design)),
+    ...writeStep(plan, 'consumer', describeStart(plan, design)),
+    ...writeStep(plan, 'cleanup', describeRedrive(plan, design)),
   ];
 }

@@ -28,9 +28,11 @@ function describeRemoval(plan: Plan, design: Design): Template {
   const rows = hasTable(design, 'call-results') ? 'results' : 'ids';
   if (table === undefined || findOwningLibrary(profile)) return `Keep ${rows} for {${metric}}.`;
   const method = cleanupOf(profile, table);
-  if (method === 'ttl') return `Let ${rows} expire after {${metric}}.`;
-  // The cleanup counts from the oldest unprocessed message. A sender that pushes leaves none waiting.
-  const when = `after {${metric}}${flag(profile, 'source.pushes') === true ? '' : ' plus any consumer lag'}`;
+  // A cleanup counts from the oldest unprocessed message. A sender that pushes leaves none waiting.
+  const canLag = flag(profile, 'source.pushes') !== true;
+  if (method === 'ttl')
+    return `Let ${rows} expire after {${metric}}${canLag ? '. Consumer lag counts towards that time' : ''}.`;
+  const when = `after {${metric}}${canLag ? ' plus any consumer lag' : ''}`;
   if (method === 'delete') return `Delete ${rows} in batches, ${when}.`;
   const interval = findResources(plan, design)?.partitionInterval;
   const length = interval === undefined ? '' : ` of ${printEstimate(interval, 's')}`;

@@ -32,7 +32,8 @@ const phraseInsert = (profile: Profile): string =>
 const describeSeparateKey = (profile: Profile): string =>
   `Record the id in ${storeName(profile)} unless it exists, and apply the message only if it was new. Delete the id again if that fails.`;
 
-const checkFirst = 'Run one script per message. It cannot roll back, so first check your input';
+const checkFirst =
+  'Run one script per message. It cannot roll back, so first check your input and every key that you will change';
 
 function describeResponse(profile: Profile): Template {
   if (!hasTrait(profile, 'source', 'answers-callers')) return undefined;
@@ -44,7 +45,7 @@ function describeResponse(profile: Profile): Template {
 function describeInbox(profile: Profile, design: Design): string {
   if (hasSeparateKeys(profile, design)) return describeSeparateKey(profile);
   return storeOf(profile).scripts === true
-    ? `${checkFirst}, and stop if the id exists. Then make your writes, and set the id last.`
+    ? `${checkFirst}. Stop if the id exists. Then make your writes, and set the id last.`
     : `In one transaction: insert the id ${phraseInsert(profile)}, and make your writes only if it was new.`;
 }
 
@@ -54,12 +55,18 @@ function describeOffsets(profile: Profile, design: Design): readonly Template[] 
   const ofKeys = isSeparate ? describeSeparateKey(profile) : undefined;
   if (scriptsOffsets(profile, design)) {
     const writes = hasIds ? 'Unless the id exists, make your writes and then set the id.' : 'Then make your writes.';
-    return [`${checkFirst}, and that no other consumer has moved the offset. ${writes} Set the offset last.`, ofKeys];
+    return [
+      `${checkFirst}. Stop unless the stored offset is that of the previous record. ${writes} Set the offset last.`,
+      ofKeys,
+    ];
   }
   const writes = hasIds
     ? `insert the id ${phraseInsert(profile)}; make your writes only if it was new`
     : 'make your writes';
-  return [`In one transaction: update the offset, and roll back if another consumer has moved it; ${writes}.`, ofKeys];
+  return [
+    `In one transaction: update the offset, and roll back unless it was that of the previous record; ${writes}.`,
+    ofKeys,
+  ];
 }
 
 function describeUniqueRow(profile: Profile): string {

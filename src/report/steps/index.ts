@@ -11,6 +11,6 @@ import type { Step } from './step.ts';
 
 /** The steps for the selected or the recommended design of a plan, sorted by owner. */
 export const listSteps = (plan: Plan, design: Design): readonly Step[] =>
-  [listKeySteps, listHandlerSteps, listConsumerSteps, listCleanupSteps, listRequiredSteps]
+  [listKeySteps, listHandlerSteps, listCleanupSteps, listConsumerSteps, listRequiredSteps]
     .flatMap((list) => list(plan, design))
     .toSorted((one, other) => owners.indexOf(one.owner) - owners.indexOf(other.owner));

@@ -31,7 +31,7 @@ function describeResend({ profile }: Plan, design: Design): Template {
   if (flag(profile, 'source.pushes') === true) return undefined;
   const hasTime = dropsKeyPartitions(profile, design);
   if (!adviseKey(profile).isUnknown) return hasTime ? "Keep the event's time in a resend." : undefined;
-  return `Keep an event's unique id${hasTime ? ' and its time' : ''} in a resend.`;
+  return `Retry until the broker confirms an event, and keep its unique id${hasTime ? ' and its time' : ''} in every resend.`;
 }
 
 function describeIdempotence({ profile }: Plan, { components }: Design): Template {
@@ -60,9 +60,12 @@ function describePlace(plan: Plan, design: Design): Template {
   return `Make (${period}, event id) the primary key, in this service's own table. Take both from the payload.`;
 }
 
-function describeChoice({ profile }: Plan): readonly Template[] {
-  const { use, id, isUnknown, avoid } = adviseKey(profile);
-  return [isUnknown ? undefined : id === undefined ? `Dedup key: ${use}` : use, avoid];
+/** Which id is the key, and then where it is stored. */
+function describeKey(plan: Plan, design: Design): readonly Template[] {
+  const { use, id, isUnknown, avoid } = adviseKey(plan.profile);
+  const place = describePlace(plan, design);
+  if (isUnknown) return [place, avoid];
+  return [id === undefined ? `Dedup key: ${use}` : `As ${nameKey(plan.profile)}, use ${id}.`, avoid, place];
 }
 
 function countHandlers({ profile }: Plan, design: Design): Template {
@@ -97,7 +100,7 @@ export function listKeySteps(plan: Plan, design: Design): readonly Step[] {
     ...(hasKey ? writeStep(plan, 'producer', describeResend(plan, design)) : []),
     ...writeStep(plan, 'producer', describeIdempotence(plan, design)),
     ...writeStep(plan, 'producer', relay),
-    ...(hasKey ? writeStep(plan, owner, describePlace(plan, design), ...describeChoice(plan)) : []),
+    ...(hasKey ? writeStep(plan, owner, ...describeKey(plan, design)) : []),
     ...writeStep(plan, 'table', countHandlers(plan, design)),
     ...writeStep(plan, 'table', ...describeSharding(plan, design)),
   ];

@@ -26,7 +26,7 @@ function describeSettings(settings: readonly string[]): Text {
   });
   // Without a reset policy, a group that has no committed offsets fails to start.
   const needsOffsets = settings.some((setting) => /^auto\.offset\.reset=(?:none|error)$/.test(setting));
-  return [...clauses, `.${needsOffsets ? ' Start a new group at the first offset.' : ''}`];
+  return [...clauses, `.${needsOffsets ? ' Start only a new service at the first offset.' : ''}`];
 }
 
 export function listRequiredSteps(plan: Plan, design: Design): readonly Step[] {

@@ -53,6 +53,6 @@ export function listSecondEffectSteps(plan: Plan, design: Design): readonly Step
   return [
     ...write(`${forNewEvent} record the ${call === 'call' ? 'call' : 'output'} in an outbox table.`),
     ...writeStep(plan, 'worker', describeWorkers(profile)),
-    ...writeStep(plan, 'cleanup', 'Never delete an unmarked outbox row.'),
+    ...writeStep(plan, 'cleanup', 'Delete an outbox row 1 d after it is marked, and never before.'),
   ];
 }

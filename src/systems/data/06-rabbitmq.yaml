@@ -50,11 +50,17 @@ systems:
           source.deliveries: >-
             Turn autoAck off, and add a dead-letter exchange and queue; otherwise, a crash, a reject without requeue,
             or the delivery limit of {source.deliveries} loses the message
+      - id: dead-letter-strategy
+        role: source
+        isAboutAcks: true
+        fact: dead-letter-strategy
+        text: On a quorum queue, set dead-letter-strategy=at-least-once and overflow=reject-publish
+        otherwise: a message is lost if the dead-letter queue is unavailable
       - id: publisher-confirms
         owner: producer
         fact: unconfirmed-publish
-        text: Publish persistent messages to a durable queue, with publisher confirms
-        otherwise: a broker restart silently loses messages
+        text: Publish persistent messages to a durable queue, with publisher confirms and the mandatory flag
+        otherwise: a broker restart or a missing binding silently loses messages
     facts:
       - official rabbitmq:
           redelivered-flag: >-

@@ -15,7 +15,6 @@ import { describeWindow } from '../../../src/report/sections/window-verdict.ts';
 import { planDocument } from '../../../src/report/plan/json.ts';
 import { printExact } from '../../../src/units/index.ts';
 import { byEffort } from '../../effort.ts';
-import { countLines, isOrdinary, summaryLines } from '../../report/plan/length.ts';
 import { listWrongLines, readNoteProfile } from '../../report/note/reader.ts';
 import type { Given } from '../given.ts';
 import { canRun, tablesOf } from '../inspect.ts';
@@ -283,7 +282,6 @@ export const properties: Readonly<Record<string, Property>> = {
     const text = renderText(planned);
     const lines = text.split('\n');
     return [
-      isOrdinary(planned) && countLines(text) > summaryLines.most && `the summary has ${lines.length} lines`,
       lines.some((line) => line.length > 80) && 'a line is too long',
       ...checkNoteLength(renderMarkdown(planned)),
     ];

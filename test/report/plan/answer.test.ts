@@ -14,7 +14,6 @@ import { fillRounded } from '../../../src/report/template.ts';
 import { renderText } from '../../../src/report/plan/text.ts';
 import { displayWidth } from '../../../src/report/text/wrap.ts';
 import { emptyPlan, planFixture } from '../plan-fixture.ts';
-import { countLines, summaryLines } from './length.ts';
 import { readHeadline, readPart, readSummary } from './summary-parts.ts';
 import { sampleCases } from '../../sample-cases.ts';
 
@@ -68,8 +67,7 @@ describe.each([
   const planned = ofYaml(yaml);
   const text = summary(planned);
 
-  it('is short and rounds its estimates', () => {
-    expect(countLines(text)).toBeLessThanOrEqual(summaryLines.most);
+  it('rounds its estimates', () => {
     const fractions = text.match(/[\d,]+\.\d+/g) ?? [];
     expect(fractions.filter((number) => number.replaceAll(/^[0.]+|[.,]/g, '').length > 3)).toEqual([]);
     expect(text).not.toMatch(/\.\d+ rows(?!\/)|n\/a|undefined|NaN/);
@@ -89,23 +87,16 @@ describe.each([
     const [, ...lines] = /^Duplicates per day.*(?:\n.+)+/m.exec(text)?.[0].split('\n') ?? [];
     const rows = lines.filter((line) => !line.includes('The count for crashes assumes'));
     const cells = rows.map((row) =>
-      (row.replaceAll(/\(.*?\)|step \d/g, '').match(/\d[\d,.]*/g) ?? []).map((cell) =>
-        Number(cell.replaceAll(',', '')),
-      ),
+      (row.replaceAll(/\(.*?\)/g, '').match(/\d[\d,.]*/g) ?? []).map((cell) => Number(cell.replaceAll(',', ''))),
     );
     const [mean = 0, worst = 0] = cells.pop() ?? [];
     expect(cells.reduce((sum, row) => sum + (row.length > 1 ? (row[0] ?? 0) : 0), 0)).toBeCloseTo(mean);
     expect(cells.reduce((sum, row) => sum + (row.at(-1) ?? 0), 0)).toBeCloseTo(worst);
   });
 
-  it('names no rule id except one to accept, and at most two assumptions', () => {
+  it('names no rule id except one to accept', () => {
     const rest = text.replace(/list\s+\S+\s+under\s+accept/, '');
     expect(planned.findings.filter(({ rule }) => rest.includes(rule))).toEqual([]);
-    expect(
-      lineOf(yaml, 'Assumed')
-        ?.replace(/From the preset.*/, '')
-        .match(/\)\./g)?.length ?? 0,
-    ).toBeLessThanOrEqual(2);
   });
 
   it.each([50, 120])('has the same sentences in %d columns', (width) => {

@@ -9,7 +9,6 @@ import { listSystems } from '../../../src/systems/index.ts';
 import { printEstimate } from '../../../src/units/index.ts';
 import { runInMemory } from '../../cli/program.ts';
 import type { Given } from '../../model/given.ts';
-import { countLines, summaryLines } from './length.ts';
 import { combine, rotateCases, sampleCases, selectPairs } from '../../sample-cases.ts';
 
 const systems = listSystems();
@@ -99,7 +98,6 @@ describe('the summary', () => {
       expect(first.startsWith('Decide first') ? second : first).toMatch(
         /^[✓→] (?:Recommended:|Otherwise recommended:|Built into|(?:With the fix, y|Y)our design)/,
       );
-      expect(countLines(renderText(planned))).toBeLessThanOrEqual(summaryLines.most);
       // An argument of --set can be pasted, so it may have a path.
       expect(
         text

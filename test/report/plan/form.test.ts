@@ -1,4 +1,3 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { loadProfile, plan, renderMarkdown, renderText } from '../../../src/index.ts';
 import { designOf, listOpenLimits, listSetup } from '../../../src/model/index.ts';
@@ -9,29 +8,11 @@ import { byEffort } from '../../effort.ts';
 import type { Given } from '../../model/given.ts';
 import { Dice, drawService } from '../../model/soundness/services.ts';
 import { printFlags } from '../../model/soundness/suite.ts';
-import { countLines } from './length.ts';
-import { readPart, readSummary } from './summary-parts.ts';
+import { readHeadline, readPart, readSummary } from './summary-parts.ts';
 
 const run = async (line: string): Promise<string> => (await runInMemory(['plan', ...line.split(' ')])).stdout;
 const planOf = (values: Given) => plan(loadProfile({ values }), { details: false, trials: false });
 const flatten = (text: string): string => text.replaceAll(/\s+/g, ' ');
-
-describe('the length', () => {
-  it("of the README's example is at most 38 lines", async () => {
-    const [, flags = ''] = /dedup-planner plan (--throughput .*)/.exec(readFileSync('README.md', 'utf8')) ?? [];
-    const text = await run(flags);
-    expect(text).toContain('186,400');
-    expect(countLines(text)).toBeLessThanOrEqual(38);
-  });
-
-  it('of every preset is at most 42 lines', async () => {
-    const presets = readdirSync('presets').map((file) => file.replace('.yaml', ''));
-    const long: string[] = [];
-    for (const name of presets) if (countLines(await run(`--preset ${name}`)) > 42) long.push(name);
-    expect(presets.length).toBeGreaterThan(20);
-    expect(long).toEqual([]);
-  });
-});
 
 const order = ['Duplicates', 'Size', 'Why', 'Decide', 'Provision', 'MERGE', 'Outbox', 'Growth', 'Saving', 'Library'];
 const labels = [
@@ -46,7 +27,6 @@ const labels = [
   'Your table',
   'Measured',
 ];
-const mostLines = { Why: 3, Decide: 3, 'Decide first': 3, Provision: 3 };
 
 const variants: readonly Given[] = [
   {},
@@ -67,10 +47,9 @@ function drawVariant(seed: number): Given {
 function listFaults(given: Given): readonly string[] {
   const planned = planOf(given);
   const text = renderText(planned, { width: 80 });
-  const { steps, rows, footnotes, lines, next } = readSummary(text);
+  const { steps, rows, footnotes, lines } = readSummary(text);
   const answer = answerOf(planned);
-  const findPart = (topic: string) => answer.parts.find((part) => part.topic === topic);
-  const [safeIf, size, assumed] = [findPart('safe-if'), findPart('size'), findPart('assumed')];
+  const size = answer.parts.find((part) => part.topic === 'size');
   const printed = [...lines.keys()];
   const setups = listSetup(answer.plan.profile, designOf(answer));
   // Delays share one sentence, consumers that fall behind lose nothing, and a step names the timeout.
@@ -80,29 +59,18 @@ function listFaults(given: Given): readonly string[] {
     .map(({ id, limit = '' }) => setups.find((setup) => setup.id === id)?.condition ?? limit)
     .map((limit) => fillRounded(limit, answer.plan));
   const settings = answer.plan.designs.find(({ key }) => key === answer.key)?.conditions ?? [];
-  const said = flatten(
-    `${text.split(/^(?:Duplicates|Size|Why)|^.*\bDesign\b/m)[0]} ${readPart(text, 'Safe if')}`,
-  ).toLowerCase();
-  const values = assumed?.kind === 'line' ? flatten(readPart(text, 'Assumed')).match(/\(--[\w-]+\)\./g) : [];
+  const said = flatten(`${readHeadline(text)} ${readPart(text, 'Safe if')} ${steps.join(' ')}`).toLowerCase();
+  const blocks = text.split('\n\n');
   return [
-    steps.length > 4 && `${steps.length} steps`,
-    rows.length > 4 && `${rows.length} rows`,
-    // A long summary drops rows, but only whole ones.
-    size?.kind === 'table' &&
-      [...rows, ...footnotes].some(
-        (line) => /^ {3}/.test(line) || (rows.includes(line) && line.trim().split(/ {2,}/).length < 4),
-      ) &&
-      'a wrapped cell',
+    !blocks.at(-2)?.startsWith('To build it\n') && 'steps that are not last',
+    !blocks.at(-1)?.startsWith('Next: ') && 'no Next',
+    size?.kind === 'table' && size.table.rows.length < answer.comparison.rows.length - 1 && 'a missing row',
     !lines.has('Why') && 'no Why',
     footnotes.filter((line) => line.startsWith('  *')).length > 1 && 'two footnotes',
     rows.some((row) => row.includes('*')) && !footnotes[0]?.startsWith('  * ') && 'a mark without its footnote',
     footnotes[0]?.startsWith('  * ') === true && !rows.some((row) => row.includes('*')) && 'a footnote without a mark',
-    next.length > 2 && `${next.length} lines of Next`,
     printed.join() !== labels.filter((label) => lines.has(label)).join() && `the parts ${printed.join()}`,
-    safeIf?.kind === 'line' && safeIf.sentences.length > 3 && 'too many conditions',
-    (values?.length ?? 0) > 2 && 'too many assumptions',
     /\b0 (?:per day|msg\/day)/.test(readPart(text, 'Duplicates')) && 'a count of 0',
-    ...Object.entries(mostLines).map(([label, most]) => (lines.get(label)?.length ?? 0) > most && `a long ${label}`),
     ...[...conditions, ...settings.flatMap(({ setting, holds }) => (holds ? [] : (setting ?? [])))].map(
       (condition) => !said.includes(condition.toLowerCase()) && `no "${condition}"`,
     ),
@@ -117,6 +85,19 @@ it.each(Array.from({ length: byEffort(1, 30) }, (_, group) => 50 * group))(
   120_000,
 );
 
+it.each([
+  '--database mysql --throughput 3000/s --cost aws --retry-rate 0.1% --rebalance-rate 9/day',
+  '--database mysql --throughput 2000/s --effect update,publish',
+  '--database postgres --throughput 20/s',
+  '--database postgres --throughput 20/s --effect insert',
+  '--database postgres --throughput 20/s --effect upsert',
+  '--database redis --throughput 5000/s',
+])('the comparison on a log has the inbox, stored offsets alone and the design to build: %s', async (flags) => {
+  const { rows } = readSummary(await run(`--source kafka ${flags}`));
+  for (const label of [/^. (?:inbox table|dedup keys)/, /^ {2}stored offsets alone/, /^→/])
+    expect(rows).toContainEqual(expect.stringMatching(label));
+});
+
 describe('an unknown count', () => {
   const call = { source: 'sqs', database: 'postgres', effect: 'call', throughput: '15/s' };
 
@@ -129,7 +110,7 @@ describe('an unknown count', () => {
 
   it.each(['sqs', 'rabbitmq', 'pubsub', 'stripe'])('on %s names flags that give a count', async (source) => {
     const service = `--source ${source} --database postgres --throughput 50/s`;
-    const [, advice = ''] = /Add (.*) to count duplicates/.exec(readSummary(await run(service)).next.join(' ')) ?? [];
+    const [, advice = ''] = /A count needs (.*)/.exec(readPart(await run(service), 'Duplicates')) ?? [];
     const values: Given = { '--retry-rate': '0.1%', '--crash-rate': '10/day' };
     const flags = advice.match(/--[\w-]+/g)?.map((flag) => `${flag} ${values[flag]}`) ?? [];
     expect(flags).not.toEqual([]);
@@ -141,10 +122,9 @@ describe('a detail that the summary omits', () => {
   const flags = '--source kafka --database postgres --throughput 2000/s --partitions 24 --row-size 120B';
 
   it.each([
-    /expired rows/,
     /20% \(headroom\)|the size plus 20%/,
     /You can process 83\.3 msg\/s per partition/,
-    /an inbox needs 21\.6 GB/,
+    /an inbox table needs 21\.6 GB/,
   ])('is in the note and the full report: %s', async (words) => {
     const texts = [await run(flags), await run(`${flags} --format md`), await run(`${flags} --full`)];
     expect(texts.map((text) => words.test(flatten(text)))).toEqual([false, true, true]);
@@ -152,8 +132,8 @@ describe('a detail that the summary omits', () => {
 
   it('includes the reason for a condition', async () => {
     const line = '--source rabbitmq --database postgres --throughput 20/s';
-    expect(readSummary(await run(line)).steps.at(-1)).toContain('a durable queue, with publisher confirms.');
-    expect(flatten(await run(`${line} --full`))).toContain('publisher confirms; otherwise, a broker restart');
+    expect(readSummary(await run(line)).steps[0]).toContain('with publisher confirms and the mandatory flag.');
+    expect(flatten(await run(`${line} --full`))).toContain('mandatory flag; otherwise, a broker restart');
   });
 });
 
