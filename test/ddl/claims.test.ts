@@ -6,7 +6,7 @@ const print = (...values: Parameters<typeof planClaims>): string =>
   renderDdl(planClaims(...values), 'postgres').replaceAll(/\n(?:--| )+/g, ' ');
 
 const waits = {
-  queue: 'Set its visibility timeout',
+  queue: "Set the message's visibility timeout",
   rabbitmq: 'RabbitMQ requeues',
   log: 'Pause the partition',
   http: 'return HTTP 503',

@@ -141,7 +141,7 @@ test.each([
 test.each([
   ['--design stored-offsets', 'only the partitions of this shard'],
   ['--design inbox-table', 'Run every 1 min on every shard'],
-  ['--design inbox-table --short', 'every duplicate of it must go to the same shard'],
+  ['--design inbox-table --short', 'every duplicate of it to the same shard'],
 ])('%s covers shards', async (design, words) => {
   expect(await print(`--preset payments-ledger --set provision.shards=4 ${design}`)).toContain(words);
   expect(await print(`--preset payments-ledger ${design}`)).not.toContain(words);

@@ -17,8 +17,8 @@ test.each([
   ['postgres', '--for redis', 'name: apply_once'],
   ['postgres', '--impact internal', 'ON CONFLICT (message_key) DO NOTHING'],
   ['postgres', '--set inbox.messagesPerTransaction=50', 'For a batch of up to 50 messages'],
-  ['postgres', '--set provision.shards=2', 'must go to the same shard'],
-  ['sqlserver', '--peak 1x', 'Treat any other error as a failure'],
+  ['postgres', '--set provision.shards=2', 'every duplicate of it to the same shard'],
+  ['sqlserver', '--peak 1x', 'but after no other error'],
   ['bigquery', '--for steps', 'MERGE'],
   ['bigquery', '--for postgres', 'ON CONFLICT (message_key) DO NOTHING'],
 ])('an insert into %s with %s', async (store, flags, expected) => {
@@ -27,20 +27,23 @@ test.each([
   expect(stdout).not.toMatch(/entity_state|store a version/);
 });
 
-test.each(['postgres', 'mysql'])('a short script for %s with many key columns has at most 40 lines', async (store) => {
-  const columns = Array.from({ length: 6 }, () => '{type:\ttext}').join();
-  const inputs = [
-    `inbox.key.columns=[${columns}]`,
-    'workload.handlers=3',
-    'inbox.messagesPerTransaction=50',
-    'provision.shards=2',
-    'producer.system=outbox-relay',
-    'source.pushes=true',
-  ];
-  const { stdout } = await print(store, `--short --set ${inputs.join(' --set ')}`);
-  expect(stdout).toContain('insert_row(handler, key_1');
-  expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(40);
-});
+test.each(['postgres', 'mysql'])(
+  'a short script for %s with many key columns has at most 32 lines below its header',
+  async (store) => {
+    const columns = Array.from({ length: 6 }, () => '{type:\ttext}').join();
+    const inputs = [
+      `inbox.key.columns=[${columns}]`,
+      'workload.handlers=3',
+      'inbox.messagesPerTransaction=50',
+      'provision.shards=2',
+      'producer.system=outbox-relay',
+      'source.pushes=true',
+    ];
+    const { stdout } = await print(store, `--short --set ${inputs.join(' --set ')}`);
+    expect(stdout).toContain('insert_row(handler, key_1');
+    expect(stdout.slice(stdout.indexOf('\n\n')).trim().split('\n').length).toBeLessThanOrEqual(32);
+  },
+);
 
 test('the producer keeps its outbox', async () => {
   const { read } = await writeFiles(describeInsert('postgres', '--set producer.system=outbox-relay'));

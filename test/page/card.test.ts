@@ -42,9 +42,10 @@ it.each(presetNames())('the card of %s has every sentence of the answer, in its 
         ? [part.offer.text]
         : part.sentences
       : // The heading of the card has the name of the design.
-        (part.untitled ?? part.sentences);
+        part.sentences;
   })) {
     const words = plainText(sentence)
+      .replace(/^if /, '')
       .replaceAll(/(?<=--[\w-]+ \S+) (?=--)/g, ', ')
       .replaceAll(/--set ([\w.]+)=[^\s)]+/g, '$1')
       .replaceAll(/--([a-z-]+)(?: [a-z-]+(?:,[a-z-]+)?(?=[).,]|$)| \d\w+)?/g, (_flag, name: string) =>

@@ -61,7 +61,7 @@ describe('Lambda on a stream', () => {
     async (setting) => {
       const { code, text } = await plan(`--source kinesis --set ${setting}`);
       expect(code).toBe(0);
-      expect(text).toMatch(/ \d\. Give the mapping an on-failure destination.*About 50 per crash/);
+      expect(text).toMatch(/About 50 per crash.* Consumer .*Give the mapping an on-failure destination/);
     },
   );
 
@@ -69,7 +69,7 @@ describe('Lambda on a stream', () => {
     'the fix for endless retries names S3, and works (%s)',
     async (flags) => {
       const { text } = await plan(flags, terraform(''));
-      const fix = /destination in S3.*plan again with (.*?)\. --full/.exec(text)?.[1];
+      const fix = /destination in S3.*plan again with (.*?)\. -o note/.exec(text)?.[1];
       expect((await plan(`${flags} ${fix}`, terraform(''))).code).toBe(0);
     },
   );
@@ -177,7 +177,7 @@ describe('the requirement that commits survive a database failover', () => {
 
 test.each([
   ['', 0, /Recommended: [^.]*, if a resend keeps its event time.*covers your replays/],
-  ['--set producer.stableEventTime=true', 0, /oldest event alone.*covers your resends \(1 d\) and replays/],
+  ['--set producer.stableEventTime=true', 0, /covers your resends \(1 d\) and replays.*oldest event alone/],
   ['--set producer.stableEventTime=false', 1, /! .*lengthen the window of the MERGE/],
 ])('a MERGE of 1 h with later resends and "%s" exits with %i', async (flags, code, says) => {
   const result = await plan(`--source kafka --database delta --window 1h --replay 3d --resend-delay 1d ${flags}`);

@@ -19,15 +19,16 @@ async function print(command: string, service: Service) {
   return stdout.replaceAll(/^(?:--|\/\/|#) |[\\`]|&#8203;/gm, '').replaceAll(/\s+/g, ' ');
 }
 
-/** @param command `--full` for a requirement of a runtime that the service does not name */
-async function expectEverywhere(service: Service, text: string, brief = text, command = 'plan') {
-  const summary = await print(command, service);
-  expect(command === 'plan' ? summary.split(/ (?:Why|Size|Duplicates) /)[0] : summary).toContain(brief);
-  // The checklist has what the steps shorten or leave out, and does not repeat the rest.
-  const isWhole = brief === text && command === 'plan';
-  const [opening, checklist] = (await print('plan --format markdown', service)).split('Code review checklist');
-  expect(isWhole ? opening : checklist).toContain(isWhole ? `${text}.` : `- [ ] ${text}.`);
-  expect(await print('ddl --for steps', service)).toContain(`Required: ${text}.`);
+/** @param isOfRuntime the requirement concerns a runtime that the service may not name, and is then no step */
+async function expectEverywhere(service: Service, text: string, step = text, isOfRuntime = false) {
+  // The full report has the reason too.
+  const full = await print('plan --full', service);
+  expect(full).toContain(text);
+  const script = await print('ddl --for steps', service);
+  expect(script).toContain(step);
+  if (isOfRuntime) return;
+  expect((await print('plan', service)).split('To build it')[1]).toContain(step);
+  expect((await print('plan --format markdown', service)).split(/Code review checklist|###/)[2]).toContain(step);
 }
 
 /** A product under the word that names it, with only its own conditions. */
@@ -86,7 +87,7 @@ describe.each(sampleCases(entries, 3))('$id on $system.id', (entry) => {
       const sentence = findState(service, id)?.text.slice(0, -1) ?? '';
       expect(sentence.match(/\d+/g)?.filter((number) => !/^(?:37|400|413)$/.test(number)) ?? []).toEqual([]);
       expect(sentence).not.toMatch(/default|three|tenth/);
-      expect(await print('ddl --for steps', service)).toContain(`Required: ${sentence}.`);
+      expect(await print('plan --full', service)).toContain(sentence);
     });
 
   if (isBuiltIn)
@@ -100,7 +101,7 @@ describe.each(sampleCases(entries, 3))('$id on $system.id', (entry) => {
         findService(),
         text,
         setting ?? entry.condition?.replace(/\{[\w.]+\}/, batch),
-        entry.runtime && 'plan --full',
+        entry.runtime !== undefined,
       ));
 
   if (setting !== undefined)
@@ -143,14 +144,14 @@ it.each(['postgres', 'postgres --short', 'mysql', 'redis', 'mongodb', 'dynamodb'
   'ddl --database %s prints the requirements of the source',
   async (target) => {
     expect(await print(`ddl --database ${target}`, { source: 'spring-kafka', throughput: '20/s' })).toContain(
-      'Required: Let the error handler retry',
+      'Let the error handler retry',
     );
   },
 );
 
 it('a requirement of the source is a step, and the plan keeps its ✓', async () => {
   expect(await print('plan', { source: 'spring-kafka', database: 'postgres', throughput: '20/s' })).toMatch(
-    /✓ .* \d\. .*Let the error handler retry.* Why /,
+    /✓ .* To build it .* Consumer .*Let the error handler retry/,
   );
 });
 
@@ -221,9 +222,9 @@ describe('warehouses', () => {
 
   // 5,000 × 30 B is 12.96 GB a day.
   it.each(['bigquery', 'snowflake', 'delta', 'iceberg'])('%s has a MERGE that reads one window', async (database) => {
-    expect(await print('plan', { ...service, database })).toMatch(/at most 14 d older.* adds 389 GB .* reads 181 GB/);
+    expect(await print('plan', { ...service, database })).toMatch(/adds 4.73 TB .* reads 181 GB.*at most 14 d older/);
     const stated = await print('plan', { ...service, database, window: '1d' });
-    expect(stated).toMatch(/at most 1 d older.* adds 389 GB .* reads 13 GB/);
+    expect(stated).toMatch(/adds 4.73 TB .* reads 13 GB.*at most 1 d older/);
     expect(stated).not.toMatch(/not estimated|Ignored|does not apply/);
     // An update can concern a row of any age.
     expect(await print('plan', { ...service, database, effect: 'upsert' })).not.toContain('Limit each MERGE');
@@ -231,7 +232,7 @@ describe('warehouses', () => {
 
   it.each(['insert', 'upsert', 'versioned'])('ClickHouse is read with FINAL after each %s', async (effect) => {
     for (const database of ['clickhouse', 'clickhouse-replacing'])
-      expect(await print('plan', { ...service, database, effect })).toMatch(/\d\. .*Query with FINAL.* Why /);
+      expect(await print('plan', { ...service, database, effect })).toMatch(/To build it .*Query with FINAL/);
   });
 });
 

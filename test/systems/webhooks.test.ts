@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { renderDdl } from '../../src/ddl/index.ts';
+import { renderDdl } from '../../src/library/ddl.ts';
 import { plan } from '../../src/model/plan/plan.ts';
 import type { Plan } from '../../src/model/results/plan.ts';
 import { loadProfile } from '../../src/profile/index.ts';

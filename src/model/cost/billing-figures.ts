@@ -160,7 +160,7 @@ export function declareBill(model: BillingModel): Declarations {
     'cost.monthly': declareCost(
       'change in the bill per month',
       'USD',
-      components.map((component) => `cost.${component}`).join(' + '),
+      components.flatMap((component) => (rules[component] ? `cost.${component}` : [])).join(' + '),
       'The bill with the selected design, less the bill without dedup. Requires cost.service.',
     ),
     'cost.total': declareCost(

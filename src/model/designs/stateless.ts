@@ -185,7 +185,7 @@ export const naturalIdempotence: Design = {
   key: 'naturalIdempotence',
   name: 'naturally idempotent effect',
   briefName: 'idempotent write',
-  summary: 'An absolute assignment, an upsert or a versioned write: applying it twice changes nothing.',
+  summary: 'The effect assigns a value, upserts it or writes it by version, so applying it twice changes nothing.',
   passes: letsThrough({ producerRetry: 'none', upstreamResend: 'none', outboxRelay: 'none', redelivery: 'none' }),
   tables: [],
   hasIdempotentEffect: true,

@@ -12,6 +12,7 @@ import {
   metricOf,
   needsEventTime,
   type Plan,
+  storeOf,
   toFigure,
   usesWindow,
   measureConsumerOutbox,
@@ -66,7 +67,8 @@ function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignCompari
   const prefix = introduce(row, comparison);
   const name = `${row.interval === SECONDS.hour && !row.isFilter ? 'hourly ' : ''}${labelRow(row)}`;
   // A table that is never cleaned keeps growing, so the label says that its size is the one after a year.
-  if (row.figures.size?.grows) return [prefix, `${name} in a year`];
+  const lacksTtl = row.design.parts.includes('ttl') && storeOf(row.plan.profile).medium === 'disk';
+  if (row.figures.size?.grows) return [prefix, `${lacksTtl ? 'inbox table' : name} in a year`];
   const window = prefix === '' && row === findTypedRow(stated, comparison) && quantity(stated.profile, 'inbox.window');
   return window ? `${name}, your ${printEstimate(window, 's')}` : [prefix, name];
 }
@@ -211,6 +213,8 @@ export function tabulateDesigns(
   const unlisted = isQueue(stated.profile) ? [] : comparison.unlisted.filter((row) => row === rival);
   const rows = [...comparison.rows, ...unlisted]
     .filter((row) => row.isOwn || !(hasMerge && hasFlaw(row, 'impossible')))
+    // Time partitions are only a contender, so they need no row to show that they would be unsafe.
+    .filter((row) => row.isOwn || row === comparison.toBuild || !isPartitioned(row) || nameFlaw(row) === undefined)
     .toSorted((one, other) => isInbox(other) - isInbox(one));
   const isSized = rows.some(({ figures }) => figures.size !== undefined) && fixed.figures.has('traffic.perSecond');
   if (rows.length === 0 || (!isGrowing && (rows.length < 2 || !isSized))) return undefined;

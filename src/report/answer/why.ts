@@ -186,10 +186,10 @@ function weighRival(
       isSmallSaving
         ? `Partitions must save ${printEstimate(fraction, 'share')} and ${printMoney(amount)} to justify their code.`
         : undefined,
+      describeOrderedIds(toBuild, rival, load),
     ),
     ...toFacts(
       'full',
-      describeOrderedIds(toBuild, rival, load),
       hasTable(rival.design, 'offsets') && hasDedupTable(rival.design) && readUnits(rival)
         ? "Batches would remove only that design's offset writes."
         : undefined,

@@ -16,7 +16,7 @@ import { listThresholds } from './thresholds.ts';
 function listUndiscussed({ plan, key, rival, comparison, rows, parts, omitted }: FullAnswer): readonly ListItem[] {
   const why = parts.flatMap((part) => (part.kind === 'line' && part.topic === 'why' ? part.sentences : []));
   const isInWhy = (reason: string): boolean =>
-    [...why, ...omitted.why].map(plainText).includes(plainText(templateText(reason, plan)));
+    [...why, ...omitted.why].some((text) => plainText(text).includes(plainText(templateText(reason, plan))));
   const discussed = plan.designs
     .filter(
       (each) =>

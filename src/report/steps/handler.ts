@@ -2,6 +2,7 @@
 import { describeWait } from '../../ddl/replies.ts';
 import {
   contextOf,
+  countBatch,
   describeBatch,
   type Design,
   findKeyPlace,
@@ -20,7 +21,7 @@ import {
   storeOf,
   writesAfterCall,
 } from '../../model/index.ts';
-import { findOwningLibrary, hasTrait, isOpen, type Profile, quantity } from '../../model/inputs.ts';
+import { findOwningLibrary, hasTrait, type Profile, quantity } from '../../model/inputs.ts';
 import { listSecondEffectSteps } from './second-effect.ts';
 import { type Step, type Template, writeStep } from './step.ts';
 
@@ -123,15 +124,9 @@ export function describeLookup({ profile, figures }: Plan, design: Design): Temp
   return isNeeded ? `Before you repeat a call ${call}, look it up at the provider.` : undefined;
 }
 
-/** The batch that the planner chose. `decisions` has it only for the selected design. */
-function describeChosenBatch(plan: Plan, design: Design): readonly Template[] {
-  const input = 'inbox.messagesPerTransaction';
-  const batch = isOpen(plan.profile, input) ? findResources(plan, design)?.batch : undefined;
-  const chosen =
-    design.key === plan.selected.key
-      ? plan.decisions.find((each) => each.input === input)?.text
-      : batch && describeBatch(batch);
-  return chosen ? [chosen, 'Retry a failed batch one by one.'] : [];
+function describeBatching(plan: Plan, design: Design): readonly Template[] {
+  const batch = findResources(plan, design)?.batch ?? countBatch(plan.profile, design);
+  return batch > 1 ? [describeBatch(batch), 'Retry a failed batch one by one.'] : [];
 }
 
 function listOwnSteps(plan: Plan, design: Design): readonly Step[] {
@@ -148,5 +143,5 @@ function listOwnSteps(plan: Plan, design: Design): readonly Step[] {
 export const listHandlerSteps = (plan: Plan, design: Design): readonly Step[] => [
   ...listOwnSteps(plan, design),
   ...writeStep(plan, 'handler', describeLookup(plan, design)),
-  ...writeStep(plan, 'handler', ...describeChosenBatch(plan, design)),
+  ...writeStep(plan, 'handler', ...describeBatching(plan, design)),
 ];

@@ -1,12 +1,12 @@
 // The steps on the dedup key: who creates it, and where it is stored.
 import {
   adviseKey,
-  contextOf,
   countShards,
   describeShards,
   type Design,
   dropsKeyPartitions,
   findKeyTable,
+  findRequirements,
   findResources,
   hasSeparateKeys,
   hasTable,
@@ -23,8 +23,10 @@ import { type Step, type Template, writeStep } from './step.ts';
 export const nameKey = (profile: Profile): string =>
   hasTrait(profile, 'source', 'answers-callers') ? "the request's idempotency key" : "the event's id";
 
-const needsKey = ({ profile }: Plan, design: Design): boolean =>
-  design.conditions(contextOf(profile)).some(({ id, input }) => input === 'practices.key' || id === 'effect-has-a-key');
+const needsKey = (plan: Plan, { key }: Design): boolean =>
+  findRequirements(plan, key).some(
+    ({ id, kind, inputs }) => kind === 'condition' && (inputs.includes('practices.key') || id === 'effect-has-a-key'),
+  );
 
 function describeResend({ profile }: Plan, design: Design): Template {
   // A sender that pushes is somebody else's code.
@@ -46,7 +48,7 @@ const namePeriod = (seconds: number | undefined): string =>
 /** Where the key is unique. Another service that shared the keys would skip the events that this one has seen. */
 function describePlace(plan: Plan, design: Design): Template {
   const { profile } = plan;
-  const key = nameKey(profile);
+  const key = adviseKey(profile).isUnknown ? nameKey(profile) : 'the dedup key';
   if (findOwningLibrary(profile)) return undefined;
   if (design.hasUniqueRow)
     return storeOf(profile).rowId ? undefined : `Store ${key} in the inserted row, with a unique index.`;
@@ -65,7 +67,7 @@ function describeKey(plan: Plan, design: Design): readonly Template[] {
   const { use, id, isUnknown, avoid } = adviseKey(plan.profile);
   const place = describePlace(plan, design);
   if (isUnknown) return [place, avoid];
-  return [id === undefined ? `Dedup key: ${use}` : `As ${nameKey(plan.profile)}, use ${id}.`, avoid, place];
+  return [id === undefined ? `Dedup key: ${use}` : `As the dedup key, use ${id}.`, avoid, place];
 }
 
 function countHandlers({ profile }: Plan, design: Design): Template {

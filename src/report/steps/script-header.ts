@@ -2,7 +2,7 @@ import { adaptPlan, explainUpgrade } from '../../ddl/adapt.ts';
 import type { DdlOptions, Preface, Side } from '../../ddl/schema.ts';
 import type { DdlTarget } from '../../ddl/targets.ts';
 import { designOf, listOpenLimits, type Plan } from '../../model/index.ts';
-import { sentenceCase } from '../../model/inputs.ts';
+import { findOwningLibrary, sentenceCase } from '../../model/inputs.ts';
 import { plainText } from '../content.ts';
 import { listDesignProblems, requirePossible } from '../plan/design-problems.ts';
 import { fillRounded } from '../template.ts';
@@ -45,7 +45,8 @@ export function prepareScript(
   const preface: Preface = {
     problems:
       options.short && first ? [`${first.slice(0, first.indexOf(':'))}${others}: see dedup-planner plan.`] : problems,
-    describeSteps: (side) => describeSteps(instructed, { side, isUpgrade: options.upgrade === true }),
+    describeSteps: (side) =>
+      describeSteps(instructed, { side, isUpgrade: options.upgrade === true && !findOwningLibrary(plan.profile) }),
   };
   return { printed, preface };
 }

@@ -892,7 +892,12 @@ systems:
     designs: [at-least-once, idempotent-producer, broker-transactions, stored-position, keyed-inbox]
     traits: [kafka-protocol]
     requires:
-      - <<: *commit-finished-records
+      - id: commit-finished-records
+        role: source
+        isAboutAcks: true
+        designs: [keyed-inbox, natural-idempotence, claim, provider-key, at-least-once]
+        unless: [practices.progress]
+        fact: commit-past-failure
         text: Turn off automatic commits
         because: they can skip and lose a failed record
       - id: safe-reads

@@ -286,7 +286,7 @@ test('the summary mentions the assumed single shard only if it rules out stored 
   // With the usual retention, the inbox wins at any partition count.
   expect((await run(line)).text).not.toContain('one shard');
   const { text } = await run(`${line} --set source.retention=200d --set inbox.key.length=200B`);
-  expect(text).toContain('Let them expire by TTL');
+  expect(text).toContain('Let ids expire after');
   expect(text).toContain('The log has one shard (--partitions).');
 });
 
@@ -338,18 +338,18 @@ test('a batch that saves much is chosen whether the shards are chosen or stated'
 });
 
 test.each([
-  ['--source kafka --database mysql --partitions 600', 'All records of a partition'],
-  ['--source sqs --database postgres', 'A message and every duplicate'],
-  ['--source sqs --database postgres', 'A message and every duplicate', '--for steps'],
+  ['--source kafka --database mysql --partitions 600', 'all records of a partition'],
+  ['--source sqs --database postgres', 'a message and every duplicate'],
+  ['--source sqs --database postgres', 'a message and every duplicate', '--for steps'],
 ])('ddl names the shards that the plan chose: %s (%#)', async (systems, routed, target = '') => {
   const print = async (rate: string) =>
     (await run(`ddl ${systems} --throughput ${rate} ${target}`.trim())).text.replaceAll('-- ', '');
   const shards = decided(await planned(`${systems} --throughput 300000/s`))['provision.shards'];
   expect(shards).toBeGreaterThan(1);
-  expect(await print('300000/s')).toContain(
-    `The plan has ${Number(shards)} shards (provision.shards), each with its own tables and cleanup. ${routed}`,
+  expect(await print('300000/s')).toMatch(
+    new RegExp(`over ${Number(shards)} shards of \\w+\\. Send ${routed}.*shards needs its own copy`),
   );
-  expect(await print('300/s')).not.toContain('provision.shards');
+  expect(await print('300/s')).not.toContain('its own copy');
 });
 
 describe('when the summary leads with a more serious problem', () => {

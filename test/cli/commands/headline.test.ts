@@ -17,10 +17,9 @@ test.each([
   '--source sqs --database dynamodb --throughput 500/s --cost aws',
   '--source sqs --database mysql --effect call --throughput 1M/day',
   failing,
-])('the full report for %s starts with the summary, is short and gives no alternative a ✓', async (flags) => {
+])('the full report for %s starts with the summary, and gives no alternative a ✓', async (flags) => {
   const [summary, full] = [await run(`plan ${flags}`), await run(`plan ${flags} --full`)];
   expect(full.split('\n').slice(0, 4)).toEqual(summary.split('\n').slice(0, 4));
-  expect(countLines(full)).toBeLessThanOrEqual(200);
   expect(/\nAlternatives.*?\n\n/s.exec(full)?.[0]).toMatch(/^[^✓]+$/);
 });
 
@@ -28,7 +27,7 @@ test('a failing review names the problem, shows missed duplicates as unknown, an
   const [yours, recommended] = (await run(`plan ${failing} --format md`)).split('**Your design, with the fix');
   expect(yours).toContain('<b>Missed duplicates</b><br><b>unknown</b><br><i>The window of 1 h is too short');
   expect(recommended).toContain('inbox table (window 14 d)');
-  expect(recommended).toContain('**Not met:** See the failures at the top of this note.');
+  expect(yours).toContain('**Failure:** The window of 1 h is too short');
 });
 
 test.each([

@@ -25,10 +25,10 @@ const omit = (args: readonly string[], names: readonly (string | undefined)[]): 
 async function follow(args: readonly string[], cwd: string, stepsLeft = 12): Promise<string> {
   const { code, stdout, stderr } = await runInMemory(['plan', ...args], { cwd });
   const last = stdout.split('\n\n').at(-1) ?? '';
-  const hint = /(?:Add [^.]* to count duplicates, or --full for details|--full has the details)\. $/;
+  const hint = /-o note\.md writes a design note, and --full has the details\. $/;
   const next =
-    /^Next: (dedup-planner .*)\n {2}(?:Add|--full)/.exec(last)?.[1] ??
-    /^Next: (.*?)\.? $/s.exec(last.replaceAll(/\n */g, ' ').replace(hint, ''))?.[1];
+    /^Next: (dedup-planner .*)\n {2}-o/.exec(last)?.[1] ??
+    /^Next: (.+?)\.? $/s.exec(last.replaceAll(/\n */g, ' ').replace(hint, ''))?.[1];
   const trace = `plan ${args.join(' ')}\n${stdout}${stderr}`;
   expect(code, trace).toBeLessThan(2);
   expect(stepsLeft, trace).toBeGreaterThan(0);

@@ -360,8 +360,8 @@ test('the idempotent producer is advised only if it is not enabled', () => {
   const [off, on] = ['false', 'true'].map((enabled) =>
     readInstructions(planOf({ 'workload.throughput': '2000/s', 'producer.idempotent': enabled })),
   );
-  expect(off).toContain('Enable the idempotent producer');
-  expect(on).not.toContain('Enable');
+  expect(off).toContain('Set enable.idempotence=true');
+  expect(on).toContain('Keep idempotence on');
 });
 
 const seconds = (...values: number[]) => fc.constantFrom(...values.map((value) => `${value} s`));

@@ -17,5 +17,5 @@ test.each([
   expect(await run(command, 'aws-elasticache')).toContain('noeviction');
   const serverless = await run(command, 'aws-elasticache-serverless');
   expect(serverless).not.toContain('noeviction');
-  expect(serverless.replaceAll('\n-- ', ' ')).toContain('below its storage limit');
+  expect(serverless.replaceAll(' -- ', ' ')).toContain('below its storage limit');
 });

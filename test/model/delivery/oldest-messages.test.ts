@@ -72,7 +72,7 @@ describe('Kafka', () => {
 
   test('a stated window that covers the retention keeps its tick, and limits replays', () => {
     const text = print({ source: 'kafka', design: 'inbox-table', window: '7 d' });
-    expect(text).toMatch(/✓ Your design.* Replay by time, at most 7 d back, because .* for 14 d\./);
+    expect(text).toMatch(/✓ Your design.* Replay by time, at most 7 d back, because records can be 14 d old\./);
     expect(text).not.toContain('earliest');
     expect(print({ source: 'kafka' })).toContain('auto.offset.reset=none or earliest');
   });

@@ -91,7 +91,7 @@ test.each<[string, Given, number]>([
 test('the recommendation names the claim expiry, and the decisions say whether it is chosen', () => {
   const plans = [planOf(email), planOf({ ...email, 'inbox.claim.expiry': '2 min' })];
   for (const planned of plans)
-    expect(readInstructions(planned)).toMatch(/claim the event's id in .* within the claim's \{claim\.expiry\}/);
+    expect(readInstructions(planned)).toMatch(/claim the id in .* within the claim's [12] min/);
   const [chosen, stated] = plans.map(({ decisions }) => decisions.find(({ input }) => input === 'inbox.claim.expiry'));
   expect(chosen).toMatchObject({ kind: 'chosen', value: 60 });
   expect(stated).toBeUndefined();

@@ -53,9 +53,9 @@ describe('a write and then a call or publish', () => {
 
   it('says in the headline that a call without a key can be repeated', async () => {
     expect(await print(`${sqs} --effect update,email`)).toContain(
-      'outbox. A crash or a timeout can repeat the call. 1.',
+      'from an outbox. A crash or a timeout can repeat the call. Duplicates',
     );
-    expect(await print(`${sqs} --effect update,email --design inbox`)).toContain('can repeat the call. 1.');
+    expect(await print(`${sqs} --effect update,email --design inbox`)).toContain('can repeat the call. Duplicates');
     expect(await print(`${sqs} --effect update,email --provider-window 24h`)).not.toContain('can repeat');
   });
 

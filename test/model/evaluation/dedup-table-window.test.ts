@@ -67,7 +67,7 @@ describe("the dedup table's window", () => {
 describe('the summary', () => {
   test('gives the verdict on the window that is built', () => {
     expect(summarize(ledger())).toMatch(
-      /publishes an event again does so within 12 min, which is the preset's 10 min plus a margin.* Delete ids after 12 min/,
+      /publishes again\) comes within 12 min, which is the preset's 10 min plus a margin.* Delete ids in batches, after 12 min/,
     );
     expect(judgeWindow(ledger())).toContain('✓ 12 min covers an upstream resend (10 min) with 2 min to spare');
     expect(summarize(ledger())).not.toContain('for 7 d');

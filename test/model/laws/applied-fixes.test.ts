@@ -59,7 +59,7 @@ test('keys that a fix moves from Redis to MySQL are recommended as an inbox tabl
   expect(rows.map((row) => row.trim().split('  ')[0])).toEqual([
     'as stated: inbox table',
     '→ inbox table',
-    'unique key',
+    'unique key in a year',
   ]);
   expect(JSON.parse(await run(`${flags} --json`))).toMatchObject({
     summary: {

@@ -80,7 +80,7 @@ test.each([
     /if an event that is published again comes within 1 h.*reset=none or earliest/,
     /oldest event alone/,
   ],
-  ['--window 10s', /Keys last 10 s.*Keep ids for 10 s/, /or earliest|✓/],
+  ['--window 10s', /Keys last 10 s.*Delete ids in batches, after 10 s/, /or earliest|✓/],
   [
     '--source kafka --database delta --window 1h --replay 3d --resend-delay 30min',
     /covers your resends \(30 min\) and replays \(3 d\)\./,

@@ -55,7 +55,7 @@ it.each([
   [`${stream} --resend-delay 1h --design broker-transactions --window 2h`, '✓', 'Keep ids for 2 h'],
   [`${stream} --design broker-transactions --set practices.streamsGuarantee=at-least-once`, '✗', 'exactly_once_v2'],
   [`${stream} --resend-delay none --replay 3d`, '!', 'publish its output again'],
-  ['--source sqs --database adyen --throughput 1/s --window 1h', '✓', 'Keep results for 1 h'],
+  ['--source sqs --database adyen --throughput 1/s --window 1h', '✓', 'Delete results in batches, after 1 h'],
   [
     '--source sqs --database paypal --throughput 1/s --set effect.idempotencyKeyWindow=1min',
     '!',
@@ -102,7 +102,7 @@ it.each([
     '!',
     'replays all retained records',
   ],
-  [`${kafka} --design inbox --window 1d --replay none`, '✓', 'Set auto.offset.reset=none and isolation'],
+  [`${kafka} --design inbox --window 1d --replay none`, '✓', 'auto.offset.reset=none and isolation'],
   [`${kafka} --set producer.idempotent=false`, '✓', 'the design removes the resulting duplicates'],
   [`${uncleaned} --set inbox.freeDisk=100GB`, '✓', 'needs no cleanup'],
   [`${uncleaned} --set inbox.freeDisk=300MB`, '✗', 'never cleaned'],

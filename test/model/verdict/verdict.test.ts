@@ -103,9 +103,7 @@ describe('a stated window', () => {
         ?.split(/ {2,}/)
         .at(-2);
     expect([`inbox table, your ${window}`, '→ offsets + dedup table'].map(readReplays)).toEqual([window, 'all']);
-    expect(await run(`${line} --full`)).toContain(
-      `With your ${window}, an inbox misses older replays.`,
-    );
+    expect(await run(`${line} --full`)).toContain(`With your ${window}, an inbox misses older replays.`);
   });
 
   it('is said not to apply to a design without a table', async () => {
@@ -168,7 +166,12 @@ it('leaves a delay open if only the middle of its range is covered', async () =>
   expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..10d --samples 100`)).toContain(
     'It is safe if every duplicate comes within 7 d, your window; the least window is',
   );
-  expect(await run(`${rabbit} --window 7d --set horizons.deadLetter=1d..6d --samples 100`)).not.toContain('--redrive');
+  const readState = async (range: string) =>
+    /"id": "delay.deadLetter"[^}]*/.exec(
+      await run(`${rabbit} --window 7d --redrive ${range} --samples 100 --json`),
+    )?.[0];
+  expect(await readState('1d..10d')).toContain('"state": "open"');
+  expect(await readState('1d..6d')).toContain('"state": "met"');
 });
 
 it('leaves room for the drain in the limit of an outage', async () => {

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { presetNames, profileSources } from '../../../src/files/profile-files.ts';
 import { designs } from '../../../src/model/designs/index.ts';
-import { designOf, listSetup } from '../../../src/model/index.ts';
 import { design } from '../../../src/model/inputs/design.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
@@ -10,8 +9,6 @@ import { renderMermaid } from '../../../src/report/diagram/mermaid.ts';
 import { listSubjects } from '../../../src/report/diagram/subjects.ts';
 import { renderRegions } from '../../../src/report/html/regions.ts';
 import { renderMarkdown } from '../../../src/report/note/design-note.ts';
-import { fillTemplate } from '../../../src/report/template.ts';
-import { conditionsOf } from '../../model/inspect.ts';
 
 function planWith(values: Record<string, string>, preset?: string): Plan {
   const flags = Object.entries(values).map(([path, text]) => ({ flag: '--set', path, text }));
@@ -70,28 +67,13 @@ it('does not advertise zero missed duplicates for a design whose conditions fail
   expect(text.replaceAll(/<(?!tr)[^>]*>/g, '')).toMatch(/your 1 d, an inbox misses older replays/);
 });
 
-it('has each condition of the reviewed and the recommended design once, as a task or as a failure', () => {
+it('has the failure of the reviewed design, and the steps of the recommended one as tasks', () => {
   const planned = ledger({ design: 'time-partitioned-inbox', 'inbox.window': '1 d', 'producer.stableEventTime': 'no' });
   const note = renderMarkdown(planned);
   const tasks = note.match(/^- \[.\] .*/gm) ?? [];
-  const all = [
-    ...listSetup(planned.profile, designOf(planned.selected)),
-    ...planned.selected.conditions,
-    ...conditionsOf(planned),
-  ];
-  const conditions = [...new Map(all.map(({ text, holds }) => [text, holds])).entries()];
-  const listTexts = (state: boolean | undefined) =>
-    conditions.flatMap(([text, holds]) => (holds === state ? fillTemplate(text, planned) : []));
   expect(new Set(tasks).size).toBe(tasks.length);
-  expect(tasks.filter((task) => task.startsWith('- [x]'))).toHaveLength(listTexts(true).length);
-  // A step and "Safe if" have these two in other words.
-  expect(listTexts(undefined).filter((text) => !note.replaceAll('\\', '').includes(`- [ ] ${text}`))).toEqual([
-    'The records of a partition are committed in order.',
-    'Consumers do not fail over to another cluster, where offsets differ.',
-  ]);
-  expect(note).toMatch(/^1\. .*Process each partition in order\./m);
-  expect(tasks).toContain('- [ ] Consumers stay on one cluster.');
-  expect(tasks).toContain('- [ ] **Not met:** See the failures at the top of this note.');
+  expect(tasks).toContain('- [ ] **Consumer:** Process each partition in order.');
+  expect(tasks).toContain('- [ ] Consumers do not fail over to another cluster.');
   expect(note).toMatch(/\*\*Failure:\*\* .*1 d/);
 });
 

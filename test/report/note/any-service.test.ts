@@ -47,9 +47,9 @@ it('the note of any service derives its size and its disk, and repeats no senten
 }, 600_000);
 
 it.each([
-  ['fits in "Why"', { database: 'postgres', throughput: '400/s', 'inbox.freeDisk': '50GB', window: '1h' }],
-  ['does not fit in "Why"', { database: 'mysql', throughput: '900/s', window: '1h' }],
-])('gives the reason against a unique key once if it %s', (_name, values) => {
+  ['PostgreSQL', { database: 'postgres', throughput: '400/s', 'inbox.freeDisk': '50GB', window: '1h' }],
+  ['MySQL', { database: 'mysql', throughput: '900/s', window: '1h' }],
+])('gives the reason against a unique key once on %s', (_name, values) => {
   const note = renderMarkdown(plan(loadProfile({ values: { source: 'sqs', effect: 'insert', ...values } })));
   expect(note.match(/A unique key on your own rows/g)).toHaveLength(1);
 });

@@ -29,7 +29,7 @@ it('opens with the parts of the summary, before the first section heading', asyn
     '| Design ',
     ...['Why', 'Decide', 'Provision', 'Safe if', 'Assumed'].map((label) => `**${label}`),
   ]);
-  expect(opening).not.toMatch(/expired|20%|per partition/);
+  expect(opening).not.toMatch(/20%|per partition/);
 });
 
 it('has the arithmetic of the worked example', async () => {
@@ -47,10 +47,10 @@ it('has the arithmetic of the worked example', async () => {
   expect(listWrongLines(note.replace('× 7 d', '× 6 d'))).toHaveLength(1);
   // An inbox is small up to 1,000 rows/s, and 20,000 msg/s × 1 d × 1.1 × 120 B
   expect(readSection(note, 'Thresholds')).toMatch(
-    /resend delay is above .*Below 1,000 msg\/s, .* inbox table.*20,000 msg\/s.*228 GB for a window of 1 d/s,
+    /resend delay is above .*Below a mean of 1,000 msg\/s, .* inbox table.*20,000 msg\/s.*228 GB for a window of 1 d/s,
   );
-  // 2,000 msg/s × (1 d + 1 h) × 120 B
-  expect(readSection(note, 'Other alternatives')).toContain('an inbox needs 21.6 GB');
+  // 2,000 msg/s × 1 d × 120 B
+  expect(readSection(note, 'Other alternatives')).toContain('an inbox table needs 20.7 GB');
   expect(readSection(note, 'Comparison with the inbox table')).toContain('takes 145 GB instead of 22.8 GB');
   // 2,000 msg/s × 120 B is below 1 GB per hour, and twice as much is above.
   expect(await writeNote(six.replace('2000/s', '4000/s'))).toContain('in an outage, so add 1.73 GB per hour');

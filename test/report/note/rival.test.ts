@@ -13,7 +13,7 @@ it('a note argues against the strongest rival, with the bills that --cost gives 
   const [own, other] = [/^→ .*\$(\d+)/m, /partitioned inbox .*\$(\d+)/].map((row) => Number(row.exec(table)?.[1]));
   expect(section).toContain(`| Monthly bill | $${own} | $${other} |`);
   expect(section).toMatch(/\| Code \| a conditional offset update;.* \| .*creates and drops partitions/);
-  expect(section).toMatch(/^The partitioned inbox applies a resend twice/m);
+  expect(section).toMatch(/^The partitioned inbox misses a resend with a new event time/m);
   expect(section).toMatch(new RegExp(`the design above .*costs \\$${Number(own) - Number(other)} a month more`));
 });
 
@@ -48,6 +48,6 @@ it('the diagram does not name the database of the claims as the external service
 
 it('a note tells one story about a call that outlasts its key', async () => {
   const note = await writeNote('--source sqs --database stripe --throughput 5/s');
-  expect(note).toContain('- [ ] A call whose key may have expired is looked up at the provider');
+  expect(note).toContain('Before you repeat a call older than 1 d, look it up at the provider');
   expect(note).not.toContain('undone');
 });

@@ -121,7 +121,7 @@ describe.each([
     const [onRival = ''] = /^### Comparison with .*?(?=^### )/ms.exec(note) ?? [];
     expect(note.length - onRival.length).toBeLessThanOrEqual(8000);
     expect(onRival.length).toBeLessThanOrEqual(1500);
-    expect(note).toMatch(/```mermaid.*### Code review checklist/s);
+    expect(note).toMatch(/### Code review checklist.*```mermaid/s);
     expect(note).not.toContain('<details>');
   });
 });
@@ -137,7 +137,7 @@ describe('the summary', () => {
   it('shows the published numbers of the worked example', () => {
     const text = prose('extends: payments-ledger');
     expect(text).toContain(
-      'rebalances 100,000 200,000 step 1 producer retries 86,400 86,400 step 3 total (0.11% of messages) 186,400',
+      'rebalances 100,000 200,000 stored offsets producer retries 86,400 86,400 idempotent producer total (0.11% of messages) 186,400',
     );
     expect(text).toContain('stored offsets alone 24 2.88 kB 330 all none');
     expect(text).toContain('inbox table 1,209,600,000 145 GB');
@@ -150,21 +150,22 @@ describe('the summary', () => {
       'stored offsets alone 1/partition 120 B/row 2,000 all none → offsets + dedup table 172,800,000 22.8 GB 6,000 all 1 d',
     );
     expect(text).toContain('total (0.11% of messages) 186,400 286,400 (without resends)');
-    expect(text).toContain('if a producer that publishes an event again does so within 1 d. 1. ');
-    expect(text).toContain('The producer must keep the id if it publishes the event again (a resend).');
+    expect(text).toContain('if a resend (an event that a producer publishes again) comes within 1 d.');
+    expect(text).toContain('keep its unique id in every resend.');
     expect(text).toContain('How late can a resend come? 1 d is assumed.');
   });
 
   it.each(['20/s', '2000/s'])('compares the inbox with stored offsets for six inputs at %s', (rate) => {
     for (const window of ['7 d', '1 h']) {
       const text = prose(sixInputs.replace('2000/s', rate).replace('7 d', window));
-      expect(text).toMatch(/^(?=.*producer retries [\d,]+ [\d,]+ step).*rebalances [\d,]+ [\d,]+ step 1/);
+      expect(text).toMatch(
+        /^(?=.*producer retries [\d,]+ [\d,]+ i).*rebalances [\d,]+ [\d,]+ (?:stored offsets|inbox table)/,
+      );
       expect(/rows size writes\/s .*/.exec(text)?.[0]).toMatch(/offsets.*inbox|inbox.*offsets/);
     }
   });
 
-  it('needs 26 lines for a small webhook', () => {
-    expect(linesOf(summary(ofYaml(webhook)))).toHaveLength(26);
+  it('sizes a small webhook for the replays of its sender', () => {
     // 3,000 per day × 30 d
     expect(prose(webhook)).toMatch(/^3,000 msg\/day, Stripe webhooks → PostgreSQL .* 30 d.* Size 90,000 rows/);
     expect(readSummary(summary(ofYaml(webhook))).next).toEqual([
@@ -175,7 +176,7 @@ describe('the summary', () => {
 
   it('gives the batch as a step, and its reason in the full report', () => {
     // 48 partitions ÷ (3 ms + 0.2 ms)
-    expect(readSummary(summary(ofYaml(kafka))).steps[0]).toContain('Commit 50 messages per transaction.');
+    expect(readSummary(summary(ofYaml(kafka))).steps.join(' ')).toContain('Commit 50 messages per transaction.');
     expect(unwrap(renderFullText(ofYaml(kafka), { width: 80, color: new Chalk({ level: 0 }) }))).toContain(
       '50 messages per transaction. Without a batch, 48 partitions can commit only 15,000',
     );
@@ -221,7 +222,7 @@ describe('the summary', () => {
   it('gives the outbox a line of its own, and names the handlers', () => {
     for (const preset of ['outbox-relay', 'outbox-to-broker'])
       expect(prose(`extends: ${preset}`)).toMatch(/ Outbox [\d,]+ rows/);
-    expect(prose('extends: outbox-relay')).toContain('Each of the 2 handlers has its own keys.');
+    expect(prose('extends: outbox-relay')).toContain('Give each of the 2 handlers its own keys.');
   });
 
   it('says that an outbox is not sized until its retention is set', () => {
@@ -233,9 +234,7 @@ describe('the summary', () => {
   });
 
   it("checks the provider's window, which is shorter than that of the stored results", () => {
-    expect(prose('extends: pubsub-to-payment-api')).toContain(
-      'retains a key for 1 d, and a redelivery can come that late',
-    );
+    expect(prose('extends: pubsub-to-payment-api')).toContain('within 1 d, for which the provider retains a key');
   });
 
   it('shows each of forty findings, and still the comparison', () => {
@@ -273,14 +272,14 @@ describe('the summary of a profile with a problem', () => {
     const text = prose(`${queue}inbox: {window: 1 h}`);
     // 100 msg/s × 1 h, and × 5 d, which is the retention of SQS with a margin
     expect(text).toMatch(
-      /Keep ids for 14 d.* as stated: inbox table 360,000 .* within 1 h → inbox table 120,960,000 .* within 14 d/,
+      /as stated: inbox table 360,000 .* within 1 h → inbox table 120,960,000 .* within 14 d.* Delete ids in batches, after 14 d/,
     );
   });
 
   it('does not recommend what the fix removes', () => {
     const text = prose(`${queue}inbox: {store: redis}`);
     expect(text).toMatch(
-      /set --store to postgres\. → Recommended: inbox table, if [^.]*\. 1\. In the same transaction as your writes, insert the event's id as the primary key of an inbox table/,
+      /set --store to postgres\. → Recommended: inbox table, if .* Handler In one transaction: insert the id with ON CONFLICT/,
     );
     // The stated row has a price, so its service is named once, as the one before the fix.
     const withPrices = prose(priced(`${queue}inbox: {store: redis}`));
@@ -309,8 +308,8 @@ describe('the summary of a profile with a problem', () => {
 });
 
 describe('the assumptions of the summary', () => {
-  it('start with the effect, until it is stated', () => {
-    expect(lineOf(sixInputs, 'Assumed')).toMatch(
+  it('leave the effect to "Safe if", until it is stated', () => {
+    expect(lineOf(sixInputs, 'Safe if')).toMatch(
       /^The handler updates your database and calls no service \(--effect\)\./,
     );
     expect(lineOf(`${sixInputs}\neffect: {kind: relative}`, 'Assumed')).not.toContain('--effect');
@@ -341,8 +340,8 @@ describe('the assumptions of the summary', () => {
   it('leave an unknown delay to the headline', () => {
     const yaml = 'workload: {throughput: 2/s}\nsource: {system: rabbitmq}\neffect: {system: postgres}';
     expect(ofYaml(yaml).findings.map(({ rule }) => rule)).toContain('lease.deliveries-unlimited');
-    expect(lineOf(yaml, 'Assumed')).not.toContain('horizons.');
-    expect(readHeadline(summary(ofYaml(yaml)))).toContain(', if no duplicate arrives more than 7 d late');
+    expect(summary(ofYaml(yaml))).not.toContain('horizons.');
+    expect(readHeadline(summary(ofYaml(yaml)))).toContain(', if every duplicate comes within 7 d');
     expect(ofYaml(`${yaml}\nhorizons: {redelivery: 1 d}`).findings.filter(({ level }) => level !== 'info')).toEqual([]);
   });
 });

@@ -94,10 +94,7 @@ describe('the summary', () => {
       const text = renderText(planned)
         .replace(/^[✗!] .*(?:\n.+)*\n\n/m, '')
         .replace(/^Next: apply.*/ms, '');
-      const [, first = '', second] = text.split('\n\n');
-      expect(first.startsWith('Decide first') ? second : first).toMatch(
-        /^[✓→] (?:Recommended:|Otherwise recommended:|Built into|(?:With the fix, y|Y)our design)/,
-      );
+      expect(text.split('\n\n')[1]).toMatch(/^[✓→] (?:Recommended:|Built into|(?:With the fix, y|Y)our design)/);
       // An argument of --set can be pasted, so it may have a path.
       expect(
         text
@@ -167,7 +164,7 @@ it.each<[Given, string, string[]]>([
 it('says why the stated window is not used, and can keep ids for that long on request', () => {
   const service = { ...kafka, throughput: '3000/s', window: '3 d' };
   expect(say(service)).toMatch(
-    /Delete ids after 1 d.* inbox table, your 3 d .* With your 3 d, an inbox misses older replays/,
+    /inbox table, your 3 d .* With your 3 d, an inbox misses older replays.* Delete ids in batches, after 1 d/,
   );
   const longer = planWith({ ...service, 'resend-window': '3 d', design: 'offsets' });
   expect(readHeadline(longer).window?.value).toBe(3 * 86_400);
@@ -229,7 +226,7 @@ it('quotes the window that the user typed, and shows an inbox that works, with o
 
 it('keeps the conditions of the recommendation apart from those of a design that the user can keep', () => {
   expect(say({ ...kafka, throughput: '5000/s', design: 'inbox', 'producer.stableEventTime': 'no' })).toMatch(
-    /Decide first Is each partition processed in order, and do resends come within 1 d\?.* ✓ Your design \(inbox table\) is correct if no duplicate arrives more than 14 d/,
+    /✓ Your design \(inbox table\) is correct, if every duplicate comes within 14 d.* Decide first Is each partition processed in order, and do resends come within 1 d\?/,
   );
 });
 
@@ -243,28 +240,22 @@ it.each<[Given, string]>([
   [{}, '1 d is assumed'],
   [{ throughput: '50000/s' }, '1 d is assumed'],
   [{ window: '7d' }, 'all 1 d'],
-  [{ 'resend-delay': '15min' }, 'does so within 18 min, which is your 15 min plus a margin'],
+  [{ 'resend-delay': '15min' }, 'comes within 18 min, which is your 15 min plus a margin'],
   // 3,000 rows/s of 100 B.
   [{ 'resend-delay': '15min', 'row-size': '100B' }, 'so add 1.08 GB per hour (--outage)'],
-  [{ source: 'sqs' }, 'Delete a message from the queue only once it is committed or skipped'],
+  [{ source: 'sqs' }, 'Delete a message only once it is committed or skipped'],
   [{ source: 'stripe' }, 'Respond with success only once the message is committed or skipped'],
-  [{ source: 'jetstream', redrive: 'none' }, 'Keep ids for 7 d, a guess that leaves a margin'],
+  [{ source: 'jetstream', redrive: 'none' }, 'within 7 d, a guess that leaves a margin'],
   // 3,000 keys/s of 30 B for 365 d, and for 10 d.
-  [{ database: 'bigquery' }, 'a key of 30 B adds 233 GB to your table every 30 days'],
-  [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, 'adds 77.8 GB to the rows of 10 d'],
-  [{}, "In that transaction, insert the event's id"],
+  [{ database: 'bigquery' }, 'a key of 30 B adds 2.84 TB to your table in a year'],
+  [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, '→ unique key 2,592,000,000 77.8 GB'],
+  [{}, 'insert the id with ON CONFLICT DO NOTHING; make your writes only if it was new'],
   [
     { source: 'sqs-fifo', database: 'dynamodb', throughput: '50/s' },
     "The broker's own deduplication does not stop redeliveries",
   ],
-  [
-    { design: 'inbox' },
-    "In the same transaction as your writes, insert the event's id as the primary key of an inbox table",
-  ],
-  [
-    { design: 'offsets', throughput: '20/s' },
-    'Update the offset in the same transaction as your writes, and roll back',
-  ],
+  [{ design: 'inbox' }, "Make the event's id the primary key, in this service's own table"],
+  [{ design: 'offsets', throughput: '20/s' }, 'In one transaction: update the offset, and roll back'],
   [
     { design: 'inbox', 'row-size': '100B', 'inbox.shortWindow.length': '1d', 'producer.stableEventTime': 'no' },
     ': --design stored-offsets --resend-window 1d',
@@ -283,8 +274,8 @@ it.each<[Given, string]>([
     'resends and retries together delay a duplicate by at most 14 min 24 s',
   ],
   [{ source: 'kinesis', throughput: '1500/s' }, 'resends and retries together delay a duplicate by at most 1 d'],
-  [{ effect: 'versioned' }, 'Increase the version with every change'],
-  [{ effect: 'upsert' }, 'Commit offsets only for finished records'],
+  [{ effect: 'versioned' }, 'increase the version with every change'],
+  [{ effect: 'upsert' }, 'Never commit an offset past an unfinished record'],
   [{ partitions: '48', instances: '12', 'rebalance-rate': '10/day' }, 'as many messages as a crash of one consumer'],
   [
     { source: 'service-bus', effect: 'email', throughput: '40/s', 'crash-rate': '2/day' },
@@ -313,7 +304,7 @@ it('merges nearly equal delay limits into one condition', () => {
     throughput: '50/s',
     outage: '15min',
   });
-  expect(text).toContain('No duplicate arrives more than 6.99 d late');
+  expect(text).toContain('every duplicate comes within 6.99 d');
   expect(text).not.toMatch(/callers stop resending/i);
 });
 

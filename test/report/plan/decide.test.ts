@@ -207,7 +207,7 @@ describe('the question', () => {
 
   it('does not ask about 1 d if the stated design keeps its ids for 7 d', async () => {
     const text = await run('--throughput 2000/s --partitions 24 --window 7d --design stored-offsets'.split(' '));
-    expect(readHeadline(text)).toContain('publishes an event again does so within 7 d');
+    expect(readHeadline(text)).toContain('publishes again) comes within 7 d');
     expect(`${readPart(text, 'Why')} ${readQuestion(text)}`).not.toContain('1 d');
   });
 

@@ -31,18 +31,20 @@ describe('the dedup key', () => {
 describe('the window for an unknown resend delay', () => {
   it.each([1052, 1053, 4209, 25_253])('is 1 d at %i msg/s', async (rate) => {
     const text = await run(`${kafka} ${rate}/s --row-size 200B`);
-    expect(text).toContain('Delete ids after 1 d plus any consumer lag.');
-    expect(text).toContain('The producer must keep the id if it publishes the event again');
-    expect(text).toContain('dedup table, if a producer that publishes an event again does so within 1 d.');
+    expect(text).toContain('Delete ids in batches, after 1 d plus any consumer lag.');
+    expect(text).toContain('keep its unique id in every resend');
+    expect(text).toContain('dedup table, if a resend (an event that a producer publishes again) comes within 1 d.');
   });
 
   it('is replaced once the delay is stated', async () => {
-    expect(await run(`${kafka} 2000/s --set producer.upstreamHorizon=10min`)).toContain('Delete ids after 12 min');
+    expect(await run(`${kafka} 2000/s --set producer.upstreamHorizon=10min`)).toContain(
+      'Delete ids in batches, after 12 min',
+    );
   });
 
   it('is never below the delays that are known', async () => {
     // 2 d × 1.2
-    expect(await run(`${kafka} 2000/s --set outbox.outage=2d`)).toContain('Delete ids after 2.4 d');
+    expect(await run(`${kafka} 2000/s --set outbox.outage=2d`)).toContain('Delete ids in batches, after 2.4 d');
   });
 
   it('is not shortened for a full disk, which only a stated delay relieves', async () => {
@@ -51,7 +53,7 @@ describe('the window for an unknown resend delay', () => {
     expect(await run(flags)).toMatch(
       /PostgreSQL ✗ .* needs 19 GB.* unless resends come within 10 min \(--resend-delay\)/,
     );
-    expect(await run(`${flags} --resend-delay 10min`)).toMatch(/PostgreSQL ✓ .* Delete ids after 12 min/);
+    expect(await run(`${flags} --resend-delay 10min`)).toMatch(/PostgreSQL ✓ .* Delete ids in batches, after 12 min/);
   });
 
   it('comes with the reason why a later redrive is safe', async () => {
@@ -61,19 +63,19 @@ describe('the window for an unknown resend delay', () => {
 
 describe('an insert', () => {
   it.each(['money', 'visible', 'internal'])('gets a unique key if the impact is %s', async (impact) => {
-    // 50/s × 30 d × (30 B + 45 B ÷ 0.69)
-    expect(await run(`${sqs} 50/s --effect insert --impact ${impact}`)).toMatch(/✓ .* unique index.* add 12.3 GB /);
+    // 50/s × 365 d × (30 B + 45 B ÷ 0.69)
+    expect(await run(`${sqs} 50/s --effect insert --impact ${impact}`)).toMatch(/✓ .* add 150 GB .* unique index/);
   });
 
   it.each(['mongodb', 'dynamodb'])('needs no table in %s at any rate', async (database) => {
     const text = await run(`--source sqs --database ${database} --throughput 8000/s --effect insert`);
-    expect(text).toMatch(/Recommended: unique key .* You need no other table\..* No dedup table is added\./);
+    expect(text).toMatch(/Recommended: unique key .* No dedup table is added\./);
   });
 
   it('gets a table where the index would be larger, unless its rows are soon deleted', async () => {
     const flags = `${sqs} 2000/s --effect insert`;
-    expect(await run(`${flags} --full`)).toMatch(/inbox table.* would grow by 494 GB a month/);
-    expect(await run(`${flags} --set inbox.rowRetention=10d`)).toMatch(/unique index.* add 165 GB /);
+    expect(await run(`${flags} --full`)).toMatch(/inbox table.* would grow by at least 6.01 TB a year/);
+    expect(await run(`${flags} --set inbox.rowRetention=10d`)).toMatch(/add 165 GB .* unique index/);
   });
 
   it.each(['inbox.rowRetention', 'producer.keyLifetime'])('gets no ✓ if %s is below a delay', async (input) => {
@@ -97,7 +99,7 @@ it('does not take an unordered sender to mean that order is irrelevant to an ups
 
 it('keeps a plain inbox in spite of bursts', async () => {
   expect(await run('--source rabbitmq --database postgres --throughput 60/s --peak 10')).toMatch(
-    /Recommended: inbox table, .* Delete them in batches/,
+    /Recommended: inbox table, .* Delete ids in batches/,
   );
 });
 
@@ -121,13 +123,13 @@ describe('the summary lets a reader check', () => {
       '--source sqs-fifo --database mysql --throughput 1/s',
       /18 d, which covers 4 d in the queue plus up to 14 d as a dead/,
     ],
-    [`${kafka} 2000/s --set producer.upstreamShare=5%`, /the events that can be resent \(5% of them\).* 8,640,000 /],
+    [`${kafka} 2000/s --set producer.upstreamShare=5%`, / 8,640,000 .*the events that can be resent \(5% of them\)/],
     [
       '--source pulsar --database mysql --throughput 70/s --peak 5x --window 8d --full',
       /Provision .* on busy days, plus 20%/,
     ],
     [`${sqs} 12000/s --set provision.existing.vcpus=2`, /Provision With the fix: /],
-    ['--source pubsub --database bigquery --throughput 50000/s', /adds 3\.89 TB .* MERGE Each one reads 907 GB/],
+    ['--source pubsub --database bigquery --throughput 50000/s', /adds 47\.3 TB .* MERGE Each one reads 907 GB/],
   ])('%s', async (flags, pattern) => {
     expect(await run(flags)).toMatch(pattern);
   });
@@ -210,7 +212,7 @@ describe('a large service', () => {
     const flags = '--source kafka --database dynamodb --throughput 4000/s --peak 2 --partitions 64';
     expect(await run(flags)).toMatch(/^(?!.*Commit \d+ messages).*→ inbox table with TTL/);
     expect(await run(`${flags} --design stored-offsets`)).toMatch(
-      /Commit 49 messages.* Messages per transaction: 49, but 1 for inbox table with TTL/,
+      /Messages per transaction: 49, but 1 for inbox table with TTL.* Commit 49 messages/,
     );
     expect(await run(`${flags} --design stored-offsets --json`)).toContain('"recommended": "inbox-table"');
   });
@@ -226,7 +228,7 @@ it.each([
   ],
   [
     '--source service-bus --database stripe --throughput 1/s',
-    'The provider retains a key for 1 d, which covers a redelivery up to 50 min late. Before you retry or redrive an older call, look it up at the provider.',
+    'Before you repeat a call older than 1 d, look it up at the provider.',
   ],
   ['--source pubsub --database postgres --throughput 2000/s --peak 5 --retry-rate 0.01%', 'vCPUs at peak'],
   // The defaults of max.poll.records and max.poll.interval.ms.

@@ -124,7 +124,7 @@ describe('a detail that the summary omits', () => {
   it.each([
     /20% \(headroom\)|the size plus 20%/,
     /You can process 83\.3 msg\/s per partition/,
-    /an inbox table needs 21\.6 GB/,
+    /an inbox table needs 20\.7 GB/,
   ])('is in the note and the full report: %s', async (words) => {
     const texts = [await run(flags), await run(`${flags} --format md`), await run(`${flags} --full`)];
     expect(texts.map((text) => words.test(flatten(text)))).toEqual([false, true, true]);

@@ -29,7 +29,7 @@ describe('the bill', () => {
 
   it.each(['cost <= 200 USD', 'cost <= 1 USD'])('is told from the added cost beside the budget %s', async (budget) => {
     expect(readPart(await print(priced, '--budget', budget), 'Budgets')).toMatch(
-      /cost is the added cost: \$[\d.]+ a month.* bill limits the whole \$469/,
+      /cost is the bill less the bill without dedup: \$[\d.]+ a month.* bill limits the whole \$469/,
     );
   });
 });
@@ -68,9 +68,11 @@ describe('a comparison on DynamoDB', () => {
 describe('the question', () => {
   const busy = '--source sqs --database postgres --throughput 10000/s --window 7d';
 
-  it.each([busy, `${busy} --cost aws`])('comes first if it saves most of a large bill: %s', async (line) => {
+  it.each([busy, `${busy} --cost aws`])('follows the headline if it saves most of a large bill: %s', async (line) => {
     const text = await print(line);
-    expect(text.replaceAll(/\s+/g, ' ')).toMatch(/Decide first .* \$704 a month instead of \$4,619.* ✓ Otherwise/);
+    expect(text.replaceAll(/\s+/g, ' ')).toMatch(
+      /✓ Recommended.* Decide first .* \$704 a month instead of \$4,619.* Duplicates/,
+    );
     expect(text).not.toMatch(/^Decide {2}/m);
   });
 
@@ -84,7 +86,7 @@ describe('the question', () => {
 
   it('names the design for a later resend, which the plan then recommends', async () => {
     const unpriced = '--source kafka --throughput 2000/s';
-    expect(readPart(await print(unpriced), 'Decide')).toContain('For 7 d, use an inbox table.');
+    expect(readPart(await print(unpriced), 'Decide')).toContain('If it can take 7 d, use an inbox table.');
     expect(readHeadline(await print(`${unpriced} --resend-delay 7d`))).toContain('Recommended: inbox table');
   });
 
@@ -111,7 +113,7 @@ describe('the question', () => {
 
   it('with none, plans claims even for a provider that is known to take keys', async () => {
     const text = await print('--source sqs --database stripe --store postgres --throughput 5/s --provider-window none');
-    expect(readHeadline(text)).toContain('claimed keys. A crash or a timeout can repeat the call');
+    expect(readHeadline(text)).toMatch(/claimed keys, .* A crash or a timeout can repeat the call/);
   });
 });
 

@@ -103,7 +103,7 @@ test.each(sampleCases(grid, 3))('hourly partitions are recommended exactly where
   const [planned, hourly] = [planWith(values), planWith({ ...values, ...choices, 'partition-interval': '1h' })];
   const { rows, size, disk, iops, vcpus } = summarize(hourly);
   expect(summarize(planned)).toMatchObject({ rows, size, disk, iops, vcpus });
-  expect(say(values)).toMatch(/Create partitions of 1 h ahead.* → (?:hourly partitioned inbox|inbox, hourly) /);
+  expect(say(values)).toMatch(/→ hourly partitioned inbox .*Create partitions of 1 h ahead/);
   expect(renderDdl(planned)).toMatch(/PRIMARY KEY \([^)]*event_slot/);
 
   // A stated design may be installed, so it keeps its key.

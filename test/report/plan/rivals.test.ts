@@ -26,7 +26,7 @@ describe('the rows of the design comparison', () => {
     expect(text).toContain('hourly partitioned inbox 1,209,600,000 185 GB 580 7 d 7 d');
     expect(text).toContain('39.6 GB 2,200 all 1 d');
     expect(text).toContain(
-      'Compared with the partitioned inbox, it does not rely on event times and saves 145 GB, for 1,600 more IOPS.',
+      'Compared with the partitioned inbox, it does not rely on event times and saves 145 GB, but takes 1,600 more IOPS.',
     );
   });
 
@@ -50,10 +50,10 @@ describe('the rows of the design comparison', () => {
   });
 
   it('are followed in the full report by the inbox with the short window, unless replays need more', async () => {
-    const { summary } = await readJson(`${kafka} 2000/s --design time-partitioned-inbox --window 1d --replay 1d`);
+    const { summary } = await readJson(`${kafka} 2000/s --design inbox-table --window 1d --replay 1d`);
     expect(summary.safe).toBe(true);
     expect(await run(`plan ${kafka} 2000/s --full`)).toContain(
-      `an inbox needs ${(Number(summary.size) / 1e9).toFixed(1)} GB`,
+      `an inbox table needs ${Number((Number(summary.size) / 1e9).toFixed(1))} GB`,
     );
     expect(await run(`plan ${kafka} 2000/s --replay 2d --full`)).not.toContain('If no replay');
   });
@@ -156,16 +156,13 @@ it.each(['redis', 'mysql'])('%s has the price of its whole bill if it holds only
 it.each([
   [
     mysql,
-    /size bill replays .* \$536 .* \$980 .* Compared with the partitioned inbox, .* for \$444 more a month\..* The bill is \$980 a month .* \$448 without dedup/,
+    /size bill replays .* \$536 .* \$980 .* Compared with the partitioned inbox, .* but takes \$444 more a month\..* The bill is \$980 a month .* \$448 without dedup/,
   ],
   [
     '--preset payments-ledger --design inbox --full',
     /Saving .*A UUIDv7 as the id \(--key-order time-ordered\) lowers the IOPS to 510\./,
   ],
-  [
-    `${kafka} 2000/s --resend-delay 10min`,
-    /dedup table, if a producer that publishes an event again does so within 12 min/,
-  ],
+  [`${kafka} 2000/s --resend-delay 10min`, /dedup table, if a resend \(.*?\) comes within 12 min/],
   [
     '--source kinesis --database mysql --throughput 1500/s --resend-delay 8min',
     /dedup table, if resends and retries together delay a duplicate by at most 12 min/,
@@ -178,7 +175,7 @@ it.each([
   ['--source sqs --database redis --throughput 10000/s', /^(?!.*on disk).*the same hash tag/],
   [`${kafka} 3000/s --window 1h`, /inbox table, your 1 h .* 1 h 1 h hourly partitioned inbox .* 14 d 14 d\*/],
   [`${kafka} 3000/s --window 1h`, /How late can a resend come\? 1 h follows from your window\./],
-  ['--source kafka --database postgres', /does so within 1 d, which is assumed/],
+  ['--source kafka --database postgres', /comes within 1 d, which is assumed/],
   [
     '--throughput 2000/s --stable-event-time --full',
     /time-partitioned inbox: Stores [^•]* The recommended design catches older replays.* the recommendation depends on: /,

@@ -39,7 +39,7 @@ export const cases: Readonly<Record<string, LibraryCase>> = {
     rows: 17_280_000,
     writes: 600,
     problems: ['reliance.nothing'],
-    says: ['CAP removes no duplicates', "insert the event's id as the primary key of an inbox table"],
+    says: ['CAP removes no duplicates', 'In one transaction: insert the id'],
   },
   powertools: {
     rows: 720_000,
