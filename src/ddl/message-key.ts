@@ -106,7 +106,7 @@ export function describeUniqueColumns(table: SqlTable): readonly string[] {
 }
 
 /** The advice on which id of a message to use as the dedup key, worded as in the summary. */
-export function describeKeyChoice(profile: Profile): string {
+function describeKeyChoice(profile: Profile): string {
   const { use, avoid } = adviseKey(profile);
   return `Dedup key: ${use}${avoid === undefined ? '' : ` ${avoid}`}`;
 }

@@ -15,7 +15,7 @@ const priced =
 const queue = '--source sqs --database postgres --throughput 10000/s --window 7d'.split(' ');
 
 const readDesign = (page: Page): Promise<string> => page.locator('.design-name h2').innerText();
-const readWindow = (page: Page): Promise<string> => page.locator('.key-figures .value').first().innerText();
+const readWindow = (page: Page): Promise<string> => page.locator('.key-figures .value').nth(2).innerText();
 
 describe.each([1360, 390])('"Decide" at a width of %i', (width) => {
   const viewport = { width, height: 900 };

@@ -80,7 +80,7 @@ it('opens with ten fields, each defined, and four figures', async () => {
     'Row size',
   ]);
   expect(await page.locator('.hint:visible').count()).toBe(10);
-  expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['1 d', '39.6 GB', 'about 5,000', '$556']);
+  expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['about 5,000', '39.6 GB', '1 d', '$556']);
   expect(await page.getByLabel('Resend window', { exact: true }).inputValue()).toBe('1 d');
   const databases = page.getByLabel('Database or service').locator('optgroup').first();
   expect(await databases.textContent()).toMatch(/MongoDB.*MySQL.*PostgreSQL/);

@@ -117,7 +117,7 @@ export const keyedInboxPartitioned: Design = {
   objection: (profile) =>
     hasStableEventTime(profile)
       ? undefined
-      : 'It misses a resend that has a new event time. If no resend has one, set producer.stableEventTime.',
+      : 'It misses a resend that has a new event time, and resends are not known to keep theirs (producer.stableEventTime).',
   conditions: memoizeContext((context) => [
     storeHasPartitions(context),
     ...conditions(context),

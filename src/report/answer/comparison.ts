@@ -145,9 +145,11 @@ function tabulate(title: string, rows: readonly ComparedDesign[], stated: Plan, 
     kind: 'table',
     columns: [
       { head: title, align: 'left' },
-      // A terminal that has no room for every column leaves out the row count.
+      // With both write units and a bill, a terminal may have no room for the row count.
       ...addUnits<TableColumn>(
-        columns.map((column, at) => (ids[at] === 'rows' ? { ...column, priority: 1 } : column)),
+        columns.map((column, at) =>
+          ids[at] === 'rows' && units && load === 'bill' ? { ...column, priority: 1 } : column,
+        ),
         { head: 'write units/s', align: 'right' },
       ),
       ...(isOnQueue ? ['catches duplicates'] : ['catches replays', 'catches resends']).map(

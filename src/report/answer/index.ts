@@ -164,9 +164,10 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const provision = provide(fixed);
   const afterFix = (topic: LabelledTopic, describe: (plan: Plan) => readonly Text[]): LabelledLine | undefined =>
     markFixed(stated, fixed, (plan) => labelLine(topic, describe(plan)));
-  // The sizes are left out if the comparison table shows them. The table has no size for keys in a data warehouse.
+  // The sizes are left out if the comparison table shows them. It has none for keys that get no index of their own.
+  const isUnsized = fixed.figures.has('warehouse.monthBytes') || (toBuild?.isRecommended && !toBuild.figures.size);
   const sizes =
-    isProducer || (table && !fixed.figures.has('warehouse.monthBytes'))
+    isProducer || (table && !isUnsized)
       ? undefined
       : afterFix('size', (plan) => remarkOnSize(describeSizes(plan, depth)));
   const caveats = listCaveats(stated, fixed, design, depth, conditions);

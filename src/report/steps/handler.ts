@@ -117,7 +117,7 @@ function listClaimSteps(plan: Plan, second: readonly Step[]): readonly Step[] {
 }
 
 /** A provider forgets an idempotency key, and then makes a repeated call again. */
-export function describeLookup({ profile, figures }: Plan, design: Design): Template {
+function describeLookup({ profile, figures }: Plan, design: Design): Template {
   if (!reliesOnWindow(design, 'keys.window')) return undefined;
   const call = figures.has('keys.window') ? 'older than {keys.window}' : 'whose key may have expired';
   const isNeeded = figures.has('keys.window') || design.guarantee?.(profile) === 'reconciled';

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { onTestFinished } from 'vitest';
 import { renderDdl } from '../../../src/ddl/index.ts';
+import { renderDdl as renderWithSteps } from '../../../src/index.ts';
 import type { Plan } from '../../../src/model/results/plan.ts';
 import { install } from '../database.ts';
 import type { Row, Server } from '../servers.ts';
@@ -154,7 +155,10 @@ export async function deploy(server: Server, plan: Plan) {
   const session = await (await install(server, plan)).session();
   await session.run(`INSERT INTO account VALUES ${Array.from({ length: 399 }, (_, id) => `(${id + 2}, 0)`).join()}`);
   const script = renderDdl(plan, server.dialect);
-  const required = script.matchAll(/Required: The consumer uses ([\w.]+)=(?:\w+ or )?(\w+)/g);
+  const [steps = ''] =
+    /Consumer: .*?(?= (?:Cleanup|Required): )/.exec(renderWithSteps(plan, server.dialect).replaceAll('\n-- ', ' ')) ??
+    [];
+  const required = steps.matchAll(/(auto\.offset\.reset|isolation\.level)=(?:\w+ or )?(\w+)/g);
   const printed = Array.from(required, ([, name, value]) => `${name}=${value}`);
   const topic = await createTopic();
   const addConsumer = (partition: Partition, group = 'ledger', settings = printed) =>

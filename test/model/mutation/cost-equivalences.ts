@@ -51,16 +51,6 @@ export const costEquivalences: readonly Equivalence[] = [
   },
   {
     figures: /^cost\.total$/,
-    change: /^cost\.monthly → cost\.instance$/,
-    because: 'cache nodes have no other charge',
-  },
-  {
-    figures: /^cost\.usage/,
-    change: /^cost\.monthly(?<rest> \* shortest\(1, provision\.memoryBytes .+) → cost\.instance\k<rest>$/,
-    because: 'cache capacity has no other charge',
-  },
-  {
-    figures: /^cost\.total$/,
     change: /→ ceil\(.+\) \* billing\.hours > 1$/,
     because: 'the smallest capacity is one unit for a whole month',
   },

@@ -248,7 +248,7 @@ it.each<[Given, string]>([
   [{ source: 'jetstream', redrive: 'none' }, 'within 7 d, a guess that leaves a margin'],
   // 3,000 keys/s of 30 B for 365 d, and for 10 d.
   [{ database: 'bigquery' }, 'a key of 30 B adds 2.84 TB to your table in a year'],
-  [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, '→ unique key 2,592,000,000 77.8 GB'],
+  [{ database: 'mongodb', effect: 'insert', 'inbox.rowRetention': '10d' }, 'adds 77.8 GB to the rows of 10 d'],
   [{}, 'insert the id with ON CONFLICT DO NOTHING; make your writes only if it was new'],
   [
     { source: 'sqs-fifo', database: 'dynamodb', throughput: '50/s' },

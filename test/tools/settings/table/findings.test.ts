@@ -137,7 +137,7 @@ test('assumed widths are a note, and the summary still gives them', async () => 
 
 test.each([
   ['6 h', [], '✗ The window of 6 h is too short'],
-  ['6.998 d', [], 'Keep ids for 7 d, because a manual replay can come that late'],
+  ['6.998 d', [], 'within 7 d, the longest delay of a manual replay'],
   ['30 d', [], 'The dedup window is taken from the table'],
   ['6 h', ['inbox.window=7d'], '! The table'],
 ])('a measured retention of %s with %j gives "%s"', async (retention, set, verdict) => {
