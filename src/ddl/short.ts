@@ -1,4 +1,4 @@
-// Builds and prints the script of `ddl --short`: the minimum SQL for one consumer, in 32 lines below its header if possible.
+// Builds and prints the script of `ddl --short`: the minimum SQL for one consumer, in 40 lines below its header if possible.
 import { InputError } from '../errors/input-error.ts';
 import { type Plan, type TableSpec, hasSecondEffect } from '../model/index.ts';
 import { printQuantity } from '../units/index.ts';
@@ -19,7 +19,7 @@ import { type ApplicationStatement, commentOut, type DdlPart, type DdlScript } f
 import { createTable, findTimeColumn, layOutTable } from './table.ts';
 import { buildInboxTransaction } from './transactions.ts';
 
-const mostLines = 32;
+const mostLines = 40;
 
 function rejectDesign({ selected }: Plan): never {
   const message = `applies only to an inbox table, claimed keys or a unique key, but the design is: ${selected.name}`;

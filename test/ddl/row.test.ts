@@ -28,7 +28,7 @@ test.each([
 });
 
 test.each(['postgres', 'mysql'])(
-  'a short script for %s with many key columns has at most 32 lines below its header',
+  'a short script for %s with many key columns has at most 40 lines below its header',
   async (store) => {
     const columns = Array.from({ length: 6 }, () => '{type:\ttext}').join();
     const inputs = [
@@ -41,7 +41,7 @@ test.each(['postgres', 'mysql'])(
     ];
     const { stdout } = await print(store, `--short --set ${inputs.join(' --set ')}`);
     expect(stdout).toContain('insert_row(handler, key_1');
-    expect(stdout.slice(stdout.indexOf('\n\n')).trim().split('\n').length).toBeLessThanOrEqual(32);
+    expect(stdout.slice(stdout.indexOf('\n\n')).trim().split('\n').length).toBeLessThanOrEqual(40);
   },
 );
 

@@ -27,12 +27,12 @@ const crowded = {
 };
 
 describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
-  test.each(sampleCases(presets, 3))('is one table and its index in at most 32 lines for %s', (preset) => {
+  test.each(sampleCases(presets, 3))('is one table and its index in at most 40 lines for %s', (preset) => {
     // The short name replaces both effects of a preset.
     const plan = planPreset(preset, { design, effect: 'update', database: 'postgres', 'effect.transactional': true });
     for (const dialect of ['postgres', 'mysql'] as const) {
       const script = renderDdl(plan, dialect, { short: true });
-      expect(countLines(script)).toBeLessThanOrEqual(32);
+      expect(countLines(script)).toBeLessThanOrEqual(40);
       expect(script.replaceAll('\n-- ', ' ')).toContain('This table serves one consumer');
       expect(statementsOf(script).map((statement) => /^\w+ \w+/.exec(statement)?.[0])).toEqual([
         'CREATE TABLE',
@@ -47,7 +47,7 @@ describe.each(['inbox-table', 'claim'])('--short --design %s', (design) => {
     const [postgres = '', mysql = ''] = (['postgres', 'mysql'] as const).map((dialect) =>
       renderDdl(plan, dialect, { short: true, schema: 'public' }),
     );
-    expect(Math.max(countLines(postgres), countLines(mysql))).toBeLessThanOrEqual(32);
+    expect(Math.max(countLines(postgres), countLines(mysql))).toBeLessThanOrEqual(40);
     const { runScript, query } = await connectPglite();
     await runScript(postgres);
     expect((await query("SELECT 1 FROM pg_indexes WHERE schemaname = 'public'")).rows).toHaveLength(2);
@@ -67,7 +67,7 @@ test.each(['postgres', 'mysql'] as const)(
     for (const plan of plans) {
       const script = renderDdl(plan, dialect, { short: true, schema: 'public' });
       expect(script.replaceAll('\n-- ', ' ')).toContain('To keep it, add --design');
-      expect(countLines(script)).toBeLessThanOrEqual(32);
+      expect(countLines(script)).toBeLessThanOrEqual(40);
     }
   },
 );
@@ -78,7 +78,7 @@ test.each(['postgres', 'mysql'] as const)('a crowded batch on %s fits too', (dia
   for (const preset of ['outbox-to-broker', 'webhook-ledger']) {
     const script = renderDdl(planPreset(preset, values), dialect, { short: true, schema: 'public' });
     expect(script).toContain('insert_inbox_batch(');
-    expect(countLines(script)).toBeLessThanOrEqual(32);
+    expect(countLines(script)).toBeLessThanOrEqual(40);
   }
 });
 

@@ -94,7 +94,7 @@ export async function expectWorkingTutorial(project: string, env: NodeJS.Process
   const read = (name: string): string => readFileSync(join(project, name), 'utf8');
   const named = readPage('tutorial.md').match(/(?<=\bdedup\/)[\w.]+\w/g);
   expect(new Set(named)).toEqual(new Set(readdirSync(join(project, 'dedup'))));
-  expect(read('design.md')).toMatch(/Comparison with the inbox table.+Arithmetic.+review checklist/s);
+  expect(read('design.md')).toMatch(/review checklist.+Comparison with the inbox table.+Arithmetic/s);
   expect(read('dedup/consumer.queries.sql')).toMatch(/Run every 1 min.+ApproximateAgeOfOldestMessage/s);
   // The cleanup has run, and must have kept the key.
   expect(shell('node handler.mjs')).toBe('duplicate\nduplicate\n');

@@ -26,7 +26,7 @@ describe('the metrics on the page', () => {
     const { stdout } = await runInMemory(['plan', '--preset', preset]);
     const { steps } = readSummary(stdout);
     expect(steps.join('')).not.toBe('');
-    for (const step of steps) expect(answer).toContain(step);
+    for (const step of steps) expect(answer).toContain(step.replace(/^\w+: /, ''));
     if (plan.review?.verdict === 'acceptable')
       expect(answer).toContain(`Your design (${plan.assessment.name}) is correct`);
     for (const { rule, message } of plan.findings) {

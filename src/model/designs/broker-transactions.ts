@@ -49,7 +49,7 @@ function describeCommit({ profile }: DesignContext): string {
 function explainTransactions(context: DesignContext, { components = [] }: Design): Rationale {
   const hasKeys = components.includes(dedupTableInStateStore);
   return {
-    instructions: `${describeCommit(context)}. Make readers of the output skip aborted records.${hasKeys ? ' Detect resends by their key in a state store.' : ''}`,
+    instructions: `${describeCommit(context)}. Make readers of the output skip aborted records.${hasKeys ? ' Detect resends by their key, in a state store that commits with that transaction.' : ''}`,
     reason: `Offsets and output commit together, without a database. An inbox table could not commit with the output, and would ${describeInbox(context)}.`,
     reasons: [
       'Removes {duplicates.hop2} without a database, because offsets and output commit together.',

@@ -115,8 +115,7 @@ const listContenders = (side: Side): readonly ComparedDesign[] =>
 const deservesRow = ({ plan, context }: Side, row: ComparedDesign, recommended: ComparedDesign): boolean =>
   (findKeyTable(recommended.design) !== undefined &&
     (recommended.design !== findPlainInbox(plan.profile) || exceededSmallLimit(context) !== undefined)) ||
-  // Beside a key that grows for a year, a partitioned inbox shows nothing that the plain one does not.
-  (needsFarLess(row, recommended, 'size') && !(recommended.figures.size?.grows && isPartitioned(row))) ||
+  needsFarLess(row, recommended, 'size') ||
   needsFarLess(row, recommended, 'iops') ||
   isClearlyCheaper(row, recommended, chooseLoad(plan, [row, recommended]));
 
@@ -198,7 +197,10 @@ export function compareDesigns(stated: Plan): DesignComparison {
     return equal[0] === row ? { ...(equal.at(-1) ?? row), isOwn: equal.some((each) => each.isOwn) } : [];
   });
   const contenders = listContenders(after).filter((row) => !distinct.some((other) => isSameRow(row, other)));
-  const listed = contenders.filter((row) => baselines.length > 0 && deservesRow(after, row, recommended));
+  // Any inbox is far smaller than a key that grows for a year, which the plain one shows already.
+  const listed = contenders
+    .filter((row) => !(recommended.design.hasUniqueRow && isPartitioned(row)))
+    .filter((row) => baselines.length > 0 && deservesRow(after, row, recommended));
   const withContenders = [...distinct, ...listed];
   const kept = keepsOwnDesign(stated)
     ? distinct.find((row) => row.design === selected && row.plan === fixed)

@@ -21,7 +21,7 @@ import {
   storeOf,
   writesAfterCall,
 } from '../../model/index.ts';
-import { findOwningLibrary, hasTrait, type Profile, quantity } from '../../model/inputs.ts';
+import { findOwningLibrary, hasTrait, isOpen, type Profile, quantity } from '../../model/inputs.ts';
 import { listSecondEffectSteps } from './second-effect.ts';
 import { type Step, type Template, writeStep } from './step.ts';
 
@@ -125,7 +125,9 @@ function describeLookup({ profile, figures }: Plan, design: Design): Template {
 }
 
 function describeBatching(plan: Plan, design: Design): readonly Template[] {
-  const batch = findResources(plan, design)?.batch ?? countBatch(plan.profile, design);
+  // The profile has the batch of the selected design, and the planner chooses that of another.
+  const isChosen = design.key !== plan.selected.key && isOpen(plan.profile, 'inbox.messagesPerTransaction');
+  const batch = isChosen ? (findResources(plan, design)?.batch ?? 1) : countBatch(plan.profile, design);
   return batch > 1 ? [describeBatch(batch), 'Retry a failed batch one by one.'] : [];
 }
 

@@ -41,8 +41,8 @@ export interface Word {
   readonly width: number;
 }
 
-/** Matches whitespace at which a line may break. That excludes the space before a unit, as in "5 min" or "2 GB". */
-const breakableSpace = /((?!(?<=\d) (?:ms|s|min|h|d|[kMGT]B|IOPS|vCPUs?)\b)\s+)/;
+/** Matches whitespace at which a line may break. That excludes those within an amount, as in "2 GB" or "1 d 6 h". */
+const breakableSpace = /((?!(?<=\d) (?:ms|s|min|h|d|[kMGT]B|IOPS|vCPUs?)\b|(?<=\d (?:d|h|min)) \d+ (?:h|min|s)\b)\s+)/;
 
 /**
  * Splits text into words, with the separators at odd indexes. A quoted shell argument is not split, because a line

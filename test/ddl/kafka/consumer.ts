@@ -41,7 +41,7 @@ class Consumer {
     this.#partition = partition;
     this.#settings = settings;
     this.#group = group;
-    this.#needsOffsets = script.replaceAll('\n-- ', ' ').includes('Give a new group its first offsets');
+    this.#needsOffsets = !session.has('advance') && script.includes('Start only a new service at the first offset');
     this.endCall = /Use (Admin\.\w+)/.exec(session.readNotes('clock'))?.[1] ?? 'consumer.endOffsets';
     this.markerCall = /compare the consumer's (position) minus 1/.exec(script.replaceAll('\n-- ', ' '))?.[1];
   }
@@ -162,7 +162,7 @@ export async function deploy(server: Server, plan: Plan) {
   const printed = Array.from(required, ([, name, value]) => `${name}=${value}`);
   const topic = await createTopic();
   const addConsumer = (partition: Partition, group = 'ledger', settings = printed) =>
-    new Consumer(session, partition, settings, group, script);
+    new Consumer(session, partition, settings, group, `${steps}\n${script}`);
   const count = async (from: string) => Number((await session.numbers(`SELECT count(*) FROM ${from}`))[0]);
   const tables = ['account', 'inbox', ...(session.has('advance') ? ['consumer_position'] : [])];
   return {

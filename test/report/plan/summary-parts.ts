@@ -12,7 +12,12 @@ export interface SummaryParts {
 
 export function readSummary(text: string): SummaryParts {
   const blocks = text.trimEnd().split('\n\n');
-  const table = blocks.find((block) => /^Design\b.*\b(?:resends|duplicates)$/m.test(block))?.split('\n') ?? [];
+  const table =
+    blocks
+      .find((block) => /^Design\b.*\b(?:resends|duplicates)$/m.test(block))
+      // A long label is on a line above its figures.
+      ?.replaceAll(/\n {10,}(?=[\d–])/g, '  ')
+      .split('\n') ?? [];
   const body = table.slice(table.findIndex((line) => line.startsWith('Design')) + 1);
   const end = body.findIndex((line) => !/\S {2,}\S/.test(line));
   const labelled = blocks

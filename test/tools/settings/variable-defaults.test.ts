@@ -157,6 +157,6 @@ test.each(['5 d', '6 d', '4 d 12 h'])('a deployed retention of %s replaces the d
   const flags = `--window 7d --set source.deadLetterRetention=${retention.replaceAll(' ', '')} --fail-on warning`;
   expect(await runWith(overridden, `${planFrom} ${flags}`)).toMatchObject({
     code: 0,
-    text: expect.stringContaining(`the least is ${retention}, for a dead-letter redrive`),
+    text: expect.stringContaining(`the least window is ${retention}, for a dead-letter redrive`),
   });
 });

@@ -42,7 +42,7 @@ const flags = {
   short: {
     type: 'boolean',
     group: 'Output',
-    describe: 'Print an inbox, claims or a unique key for one consumer in at most 32 lines of SQL below the steps.',
+    describe: 'Print an inbox, claims or a unique key for one consumer in at most 40 lines of SQL below the steps.',
   },
   'no-delimiter': {
     type: 'boolean',
