@@ -164,7 +164,7 @@ describe('a changed input', () => {
     const opened = await openForm(browser, preset);
     await write(opened.page, 'inbox.window', '1 d');
     await opened.page.waitForFunction(() => document.querySelector('[role=status]')?.textContent !== '');
-    expect(await opened.page.getByRole('status').textContent()).toMatch(/12 min.*update the offset/s);
+    expect(await opened.page.getByRole('status').textContent()).toMatch(/12 min.*Offsets in your database/s);
     await opened.close();
   });
 
