@@ -29,10 +29,8 @@ function describeUnmet(plan: Plan, key: string, { rule, problem, text }: Require
 }
 
 /** The unmet conditions of the selected or the recommended design. Those with the same finding are given once. */
-export const listUnmet = (plan: Plan, key: string, except: readonly Requirement[] = []): readonly Text[] =>
+export const listUnmet = (plan: Plan, key: string): readonly Text[] =>
   findRequirements(plan, key)
-    .filter(
-      ({ id, kind, state }) => kind === 'condition' && state === 'broken' && except.every((each) => each.id !== id),
-    )
+    .filter(({ kind, state }) => kind === 'condition' && state === 'broken')
     .filter(({ rule }, at, all) => rule === undefined || all.findIndex((each) => each.rule === rule) === at)
     .map((requirement) => describeUnmet(plan, key, requirement));

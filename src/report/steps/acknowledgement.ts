@@ -115,7 +115,7 @@ function describeFailure(plan: Plan, design: Design): Template {
 
 /** Most clients start at the newest record. The settings of a Kafka client have a step of their own. */
 const describeStart = (plan: Plan, design: Design): Template =>
-  isQueue(plan.profile) || readsKafka(plan.profile) || !acknowledges(plan, design)
+  isQueue(plan.profile) || readsKafka(plan.profile) || !(hasTable(design, 'offsets') || acknowledges(plan, design))
     ? undefined
     : 'Start a new service at the oldest record.';
 

@@ -154,6 +154,14 @@ describe('a step that is taken literally loses no message', () => {
     },
   );
 
+  it.each(['kinesis --design inbox-table', 'kinesis --design stored-offsets', 'event-hubs --design stored-offsets'])(
+    'a new consumer of %s skips no backlog',
+    async (source) => {
+      const steps = await readSteps(`--source ${source} --database postgres --throughput 20/s`);
+      expect(steps).toContain('Start a new service at the oldest record.');
+    },
+  );
+
   it('a script sets the id after the writes', async () => {
     expect(await readSteps('--source sqs --database redis --throughput 200/s')).toMatch(
       /Stop if the id exists\. Then make your writes, and set the id last\./,
