@@ -1,20 +1,11 @@
 import * as v from 'valibot';
 import { budgetChange, checkedProfile, fleetTotals, summaryFigures } from '../model/shapes.ts';
 import { profileChanges } from './changes.ts';
-import {
-  budget,
-  described,
-  type DocumentOf,
-  documentSchema,
-  flag,
-  ignoredQueues,
-  replacedBudgets,
-} from './document.ts';
+import { budget, described, type DocumentOf, documentSchema, flag, ignoredQueues } from './document.ts';
 
 const profile = v.object({
   ...checkedProfile.entries,
   budgets: v.array(v.object({ ...checkedProfile.entries.budgets.item.entries, text: budget.entries.text })),
-  replacedBudgets,
   ignoredQueues,
 });
 

@@ -119,10 +119,3 @@ export const ignoredQueues = v.exactOptional(
     'Queues and consumers in the configuration files that were not applied, because the source uses another broker.',
   ),
 );
-
-export const replacedBudgets = v.exactOptional(
-  described(
-    v.array(budget),
-    'Inherited budgets that the profile replaced and exceeds. They do not affect the exit code.',
-  ),
-);

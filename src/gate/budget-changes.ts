@@ -32,7 +32,7 @@ const isComparable = (base: Budget, head: Budget): boolean =>
   nameSubject(base) === nameSubject(head) && measureRoom(base).scale === measureRoom(head).scale;
 
 /** Whether `head` fails whenever `base` does, and as severely. */
-export const isAsStrict = (base: Budget, head: Budget): boolean =>
+const isAsStrict = (base: Budget, head: Budget): boolean =>
   isComparable(base, head) &&
   (head.level === 'failure' || base.level === 'warning') &&
   measureRoom(head).room.every((room, at) => room <= (measureRoom(base).room[at] ?? 0));

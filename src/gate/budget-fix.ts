@@ -75,8 +75,8 @@ function nameInput({ profile }: Plan, path: QuantityPath): string {
  * Judges a plan, and adds a fix to the note of each exceeded budget: the least change of one input that meets it. A fix
  * is offered only if planning with it adds no warning, regression or failed budget.
  */
-export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline, inherited) => {
-  const judged = judgeGate(stated, budgets, baseline, inherited);
+export const judgeWithFixes: typeof judgeGate = (stated, budgets, baseline) => {
+  const judged = judgeGate(stated, budgets, baseline);
   const describeFix = ({ path, price }: Lever, value: number, budget: Budget): string | undefined => {
     const { result: tried, added } = tryGated(judged, { [path]: value }, { budgets, baseline });
     const { outcome, measured } = tried.gate.budgets[budgets.indexOf(budget)] ?? {};

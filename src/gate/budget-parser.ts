@@ -39,17 +39,6 @@ export class BudgetParser {
     );
   }
 
-  /**
-   * Parses the inherited budgets that the profile's own list replaced. They are not enforced, so invalid ones are
-   * skipped.
-   */
-  listReplaced({ replacedBudgets = [] }: Profile): readonly Budget[] {
-    return replacedBudgets
-      .flatMap((input) => listProfileStatements(input, []))
-      .map((budget) => this.#parse(budget))
-      .flatMap((result) => (result.ok ? result.budgets : []));
-  }
-
   /** @throws InputError listing every invalid budget. */
   parseStatements(statements: readonly LocatedStatement[]): readonly Budget[] {
     const faults: Fault[] = [];

@@ -89,7 +89,6 @@ export function buildFleetRow(
     findings,
     ...(plan.accepted && { accepted: plan.accepted.map((entry) => toFleetAcceptance(entry, plan, options)) }),
     budgets,
-    ...(gate.replaced && { replacedBudgets: gate.replaced }),
     ...(ignoredQueues && { ignoredQueues }),
     faults: [],
     printed: {

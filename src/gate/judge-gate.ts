@@ -10,12 +10,10 @@ import {
   type Protection,
   withFindings,
 } from '../model/index.ts';
-import { isAsStrict } from './budget-changes.ts';
 import type { Budget } from './budget.ts';
 import { isListed, judgeAgainst, spentAdvice } from './judge-change.ts';
 import { judgePlan } from './judge-plan.ts';
-import { type Baseline, isPassingOutcome, judgeBudgets, summarizeBudgets } from './judge.ts';
-import { readFigures } from './metric-lookup.ts';
+import { type Baseline, isPassingOutcome, summarizeBudgets } from './judge.ts';
 
 /** The plan that a profile is compared with, or why there is none. */
 export type Counterpart =
@@ -74,7 +72,7 @@ function acceptGrowth(plan: Plan, gate: Gate, base: PlanSnapshot): Pick<GateResu
   }));
   return {
     plan: accepted.length === 0 ? plan : { ...plan, accepted: [...accepted, ...(plan.accepted ?? [])] },
-    gate: { ...summarizeBudgets(budgets), ...(gate.replaced && { replaced: gate.replaced }) },
+    gate: summarizeBudgets(budgets),
   };
 }
 
@@ -92,24 +90,9 @@ function reportInvalid(plan: Plan, reason: string): Plan {
   return withFindings(plan, { findings: [...failures, finding, ...findings.slice(failures.length)] });
 }
 
-/**
- * Judges a plan against its budgets and its baseline. `plan`, `check` and the library all use this.
- * @param inherited the budgets that the profile replaced, which are only reported
- */
-export function judgeGate(
-  stated: Plan,
-  budgets: readonly Budget[],
-  baseline: Counterpart,
-  inherited: readonly Budget[] = [],
-): GateResult {
-  const dropped = inherited.filter(
-    (budget, at) => ![...budgets, ...inherited.slice(0, at)].some((other) => isAsStrict(budget, other)),
-  );
-  const replaced =
-    dropped.length === 0
-      ? []
-      : judgeBudgets(dropped, readFigures(stated), baseline).budgets.filter(({ outcome }) => outcome === 'broken');
-  const judged = { ...judgePlan(budgets, stated, baseline), ...(replaced.length > 0 && { replaced }) };
+/** Judges a plan against its budgets and its baseline. `plan`, `check` and the library all use this. */
+export function judgeGate(stated: Plan, budgets: readonly Budget[], baseline: Counterpart): GateResult {
+  const judged = judgePlan(budgets, stated, baseline);
   if (baseline.kind === 'missing') {
     const plan = baseline.isInvalid === true ? reportInvalid(stated, baseline.reason) : stated;
     return { plan, gate: judged };

@@ -52,12 +52,7 @@ export async function check(
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
   const all = [...given, ...parser.parseProfile(plan.profile, undefined)];
-  const judged = judgeWithFixes(
-    plan,
-    all,
-    base === undefined ? noBaseline : { kind: 'plan', ...base },
-    parser.listReplaced(plan.profile),
-  );
+  const judged = judgeWithFixes(plan, all, base === undefined ? noBaseline : { kind: 'plan', ...base });
   const options = { policy, fill: fillRounded };
   const { profileDocument } = await import('../report/fleet/csv-json.ts');
   return profileDocument(

@@ -124,7 +124,6 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const { statements = [], ...prices } = resolvePricing(merged, sources, request.base);
   for (const statement of statements) merged.set(statement.path, statement);
   const namedSystems = withTypedNames(systems.named, request.flags ?? []);
-  const [, ...replacedBudgets] = statedLayers.flatMap((layer) => layer.get('budgets') ?? []);
   const ignoredQueues = request.ignoredQueues ?? request.base?.ignoredQueues ?? [];
   const profile = shareWindow({
     ...withMeasuredWindow(
@@ -138,7 +137,6 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
     ...listVariants(namedSystems),
     ...library.records,
     ...prices,
-    ...(replacedBudgets.length > 0 && { replacedBudgets }),
     ...(ignoredQueues.length > 0 && { ignoredQueues }),
     ...(evidence && { evidence }),
   });

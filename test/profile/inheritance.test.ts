@@ -16,12 +16,3 @@ test("a profile's own from replaces the one that it inherits", async () => {
   });
   expect(profile.inputs['consumer.fetch']?.value).toBe(7);
 });
-
-test('only a replaced budget that the plan exceeds is listed', async () => {
-  const { budgets, replacedBudgets } = await planJson({
-    'a.yaml': 'extends: base.yaml\nbudgets: [size <= 1 TB]',
-    'base.yaml': 'source: sqs\nthroughput: 5/s\nbudgets: [size <= 1 kB, window <= 400 d]',
-  });
-  expect(budgets).toMatchObject([{ expression: 'size <= 1 TB', outcome: 'met' }]);
-  expect(replacedBudgets).toMatchObject([{ expression: 'size <= 1 kB', outcome: 'broken' }]);
-});

@@ -67,5 +67,5 @@ export async function prepareBudgetCheck(
     return revision?.relabel(found) ?? found;
   });
   const baseline = renewCounterpart(counterpart, profile);
-  return (plan) => judgeWithFixes(plan, budgets, baseline, budgetParser.listReplaced(profile));
+  return (plan) => judgeWithFixes(plan, budgets, baseline);
 }

@@ -191,8 +191,6 @@ export interface Profile {
    * candidate, so it is done once, and every later choice of a design for this profile follows it.
    */
   readonly challenger?: string | undefined;
-  /** The inherited budget lists that the profile's own `budgets` replaced. */
-  readonly replacedBudgets?: readonly ResolvedInput[];
   /** Queues and consumers of other brokers in the configuration files; absent if there are none. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
   /** What was found in the configuration files, if any were read. Its structure is not part of the public API. */

@@ -37,8 +37,6 @@ export const budgetVerdict = v.object({
 /** The results of all budgets of one plan. */
 export interface Gate {
   readonly budgets: readonly BudgetVerdict[];
-  /** Inherited budgets that the profile replaced with its own, and would exceed. They do not fail the check. */
-  readonly replaced?: readonly BudgetVerdict[];
   /** The most severe level among the budgets that fail. */
   readonly worst?: BudgetLevel;
 }
@@ -93,7 +91,6 @@ export const checkedProfile = v.object({
   findings: v.array(v.object({ ...snapshotFinding.entries, ...judged })),
   accepted: v.exactOptional(v.array(v.object({ ...acceptance.entries, place: judged.place }))),
   budgets: v.array(v.object({ ...budgetVerdict.entries, ...judged })),
-  replacedBudgets: v.exactOptional(v.array(budgetVerdict)),
   ignoredQueues: v.exactOptional(v.array(ignoredQueue)),
   faults: v.array(fault),
 });

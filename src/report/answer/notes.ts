@@ -15,7 +15,7 @@ import { findLibrary } from '../../systems/libraries.ts';
 import { printCount } from '../../units/index.ts';
 import { joinWithCommas, type Text } from '../content.ts';
 import { describeAcceptance, fillAccepted } from '../sections/accepted.ts';
-import { describeReplaced, isBroken } from '../sections/budgets.ts';
+import { isBroken } from '../sections/budgets.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { listApplicableInputs, omitUndefined, templateText } from '../template.ts';
 import { printHeadline } from '../headline.ts';
@@ -78,13 +78,9 @@ function describeMeasured(stated: Plan, fixed: Plan): readonly Text[] {
 }
 
 /** The "Budgets" line. It reports a pass only if all budgets passed, because failures are listed with the problems. */
-function describeBudgets({ budgets, replaced = [] }: Gate): readonly Text[] {
-  const passed =
-    budgets.length === 0 || budgets.some(isBroken)
-      ? []
-      : [`✓ ${budgets.length} passed`, ...new Set(budgets.map(({ note }) => note))];
-  const sentences = omitUndefined([...passed, ...(budgets.length === 0 ? [] : replaced.map(describeReplaced))]);
-  return sentences.length === 0 ? [] : [sentences.join('. ')];
+function describeBudgets({ budgets }: Gate): readonly Text[] {
+  if (budgets.length === 0 || budgets.some(isBroken)) return [];
+  return [omitUndefined([`✓ ${budgets.length} passed`, ...new Set(budgets.map(({ note }) => note))]).join('. ')];
 }
 
 /** The summary shows the bill, so a budget on `cost` would seem to judge that. */

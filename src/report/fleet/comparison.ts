@@ -1,6 +1,6 @@
 import type { Fleet, FleetBudget, FleetFinding, FleetRow, SnapshotFinding } from '../../model/index.ts';
 import type { Section } from '../content.ts';
-import { describeReplaced, isBroken } from '../sections/budgets.ts';
+import { isBroken } from '../sections/budgets.ts';
 import { paragraph, omitUndefined } from '../template.ts';
 import { reviewBudgets } from './budget-changes.ts';
 import { listChanged, remarkOnBudget, reviewEdits } from './entries.ts';
@@ -70,7 +70,6 @@ export function reviewComparison(
       ...(changeSections.length === 0 ? [noChanges] : changeSections),
       noteUnselected(fleet, limits),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
-      list('Replaced budgets', (row) => (changes.has(row) ? listReplaced(row) : [])),
       list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),
     ]),
     rest: omitUndefined([
@@ -78,21 +77,12 @@ export function reviewComparison(
         ...listOthers(row, false),
         ...(changes.has(row) ? [] : listAccepted(row, false)),
       ]),
-      list('Replaced budgets', (row) => (changes.has(row) ? [] : listReplaced(row))),
       list('Accepted findings', (row) => listAccepted(row, true)),
       list('Budgets without a baseline', (row) => listBudgets(row, 'Budget', isNew)),
       list('Passed budgets with notes', (row) => listBudgets(row, 'Budget', isMetWithNote)),
     ]),
   };
 }
-
-export const listReplaced = ({ profile, replacedBudgets = [] }: FleetRow): readonly ProfileRemark[] =>
-  replacedBudgets.map((budget) => ({
-    profile,
-    key: [budget.expression, budget.measured],
-    about: 'Not enforced',
-    text: describeReplaced(budget),
-  }));
 
 export const remarkOnFinding = (profile: string, finding: FleetFinding): ProfileRemark => ({
   profile,

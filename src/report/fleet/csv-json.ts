@@ -91,8 +91,7 @@ export function renderFleetJson(
   return printJsonWithItemLines(head, 'profiles', rows.map(profileDocument));
 }
 
-export const profileDocument = ({ printed: _printed, replacedBudgets, ...row }: FleetRow): ProfileDocument => ({
+export const profileDocument = ({ printed: _printed, ...row }: FleetRow): ProfileDocument => ({
   ...row,
   budgets: row.budgets.map(budgetDocument),
-  ...(replacedBudgets && { replacedBudgets: replacedBudgets.map(budgetDocument) }),
 });

@@ -1,5 +1,5 @@
 import type { Fleet, FleetFinding, FleetRow, FilePlace } from '../../model/index.ts';
-import { budgetSentence, describeReplaced, isBroken } from '../sections/budgets.ts';
+import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
 import { joinSentences, plainText } from '../content.ts';
 import { listChanged } from './entries.ts';
@@ -36,7 +36,7 @@ export function renderFleetGithub(fleet: Fleet): string {
  * to let the check pass without a fix.
  */
 function annotationsOf(
-  { profile, faults, budgets, findings, accepted = [], replacedBudgets = [], ignoredQueues }: FleetRow,
+  { profile, faults, budgets, findings, accepted = [], ignoredQueues }: FleetRow,
   problems: readonly Problem[],
 ): Annotation[] {
   const wholeFile: FilePlace = { file: profile };
@@ -69,12 +69,6 @@ function annotationsOf(
     ...findings
       .filter((finding) => finding.level !== 'info' && !problems.some((problem) => problem.findings.includes(finding)))
       .map(annotate),
-    ...replacedBudgets.map((budget): Annotation => ({
-      command: 'notice',
-      title: 'dedup-planner: replaced budget',
-      place: wholeFile,
-      text: describeReplaced(budget),
-    })),
     ...describeIgnoredQueues(ignoredQueues).map((text): Annotation => ({
       command: 'notice',
       title: 'dedup-planner: ignored queues',

@@ -6,15 +6,7 @@ import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
 import { compareDesigns } from './changes.ts';
-import {
-  isMetWithNote,
-  isNew,
-  listReplaced,
-  noChanges,
-  noteUnselected,
-  remarkOnFinding,
-  reviewComparison,
-} from './comparison.ts';
+import { isMetWithNote, isNew, noChanges, noteUnselected, remarkOnFinding, reviewComparison } from './comparison.ts';
 import { groupBy } from '../group-by.ts';
 import { mergeRemarks, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
@@ -68,7 +60,6 @@ function reviewFleet(fleet: Fleet, extent: ReportLimits): Section[] {
     list('Failed budgets', listBudgets(rows, isBroken)),
     list('Budgets without a baseline', listBudgets(rows, isNew)),
     list('Passed budgets with notes', listBudgets(rows, isMetWithNote)),
-    list('Replaced budgets', mergeRemarks(rows.flatMap(listReplaced))),
     list('Failures', listFailures(rows)),
     list('Warnings', mergeRemarks(rows.flatMap(listWarnings), Number(rows.length === 1))),
   ];

@@ -66,7 +66,6 @@ export function planDocument(plan: Plan, version: string, gate?: Gate): PlanDocu
     ...(plan.accepted && { accepted: plan.accepted.map((entry) => acceptanceDocument(plan, entry)) }),
     ...(plan.corrected && { corrected: plan.corrected }),
     ...(gate && gate.budgets.length > 0 && { budgets: gate.budgets.map(budgetDocument) }),
-    ...(gate?.replaced && { replacedBudgets: gate.replaced.map(budgetDocument) }),
     designs: plan.designs.map(({ guarantee, rejected, ...design }) => ({
       ...identifyDesign(design),
       ...(guarantee && { guarantee }),

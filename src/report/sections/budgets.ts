@@ -55,12 +55,6 @@ export function budgetSentence(verdict: BudgetVerdict): string {
   return `${expression}: ${details.join('. ')}`;
 }
 
-export function describeReplaced(verdict: BudgetVerdict): string {
-  const { origin } = verdict;
-  const owner = origin.kind === 'file' ? `a budget of ${origin.file}` : 'an inherited budget';
-  return `The profile replaces and exceeds ${owner}, ${budgetSentence(verdict)}`;
-}
-
 /** Formats the numbers of one budget together, so that a value just over its limit does not print like the limit. */
 function printMeasured(numbers: readonly (BudgetAmount | undefined)[]): string[] {
   const amounts = numbers.map((number) => number && { value: number.value, unit: number.unit ?? '1' });

@@ -42,41 +42,6 @@ describe('a list under extends', () => {
   });
 });
 
-describe('an inherited budget', () => {
-  const files = (own: string, inherited = 'size <= 10 GB') => ({
-    'company.yaml': `${company}budgets: [${inherited}]`,
-    'a.yaml': `extends: company.yaml\nthroughput: 400/s\nbudgets: [${own}]`,
-  });
-
-  it.each([
-    'check',
-    'check --format markdown',
-    'check --format github',
-    'check --baseline a.yaml',
-    'plan',
-    'plan --format markdown',
-  ])('is named by %s if it is replaced and exceeded', async (command) => {
-    for (const own of ['window >= 1 d', 'size <= 1 TB']) {
-      const { code, stdout } = await run(`${command} a.yaml --fail-on warning`, files(own));
-      expect(stdout).toMatch(/exceeds a budget of\s+company.yaml.*10\sGB/s);
-      expect(code).toBe(0);
-    }
-  });
-
-  it.each([
-    ['size <= 1 TB', 'size <= 10 GB', true],
-    ['size <= 1 TB', 'size <= 100 GB', false],
-    ['size <= 5 GB', 'size <= 10 GB', false],
-    ['size <= 1 TB', 'nonsense <= 1', false],
-  ])('%s in place of %s is in the JSON: %s', async (own, inherited, isListed) => {
-    for (const command of ['check', 'plan']) {
-      const { code, stdout } = await run(`${command} a.yaml --format json`, files(own, inherited));
-      expect(code).toBeLessThan(2);
-      expect(stdout.includes('replacedBudgets')).toBe(isListed);
-    }
-  });
-});
-
 describe('the table of check', () => {
   const text = `${company}throughput: 400/s\ncost: aws-rds\n`;
   const files = { 'services/notifications/staging.yaml': text, 'services/orders/prod.yaml': text };

@@ -109,7 +109,7 @@ async function checkVariant(
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[], how = judgeGate): ReturnType<typeof judgeGate> =>
-      how(planned, [...checker.budgets, ...own], baseline, checker.budgetParser.listReplaced(planned.profile));
+      how(planned, [...checker.budgets, ...own], baseline);
     const budgets = checker.budgetParser.parseProfile(planned.profile, text);
     const first = judge(budgets);
     checker.ignoredFlags.add(planned, [...checker.budgets, ...budgets].flatMap(listMetrics));
