@@ -1,8 +1,18 @@
 import { isCandidate, listDesignsNamed } from '../designs/choices.ts';
 import { supportsDesign } from '../designs/condition.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
-import { designs } from '../designs/index.ts';
-import { readOptionalChoice, isExplicit } from '../inputs/profile.ts';
+import { designs, hasDedupTable } from '../designs/index.ts';
+import { readOptionalChoice, isExplicit, isUserEntered, type Profile } from '../inputs/profile.ts';
+
+/**
+ * Whether the user gives the dedup table a window of its own, which keeps the table even if nothing is resent. A copy
+ * of `window` does not, because that may only size the inbox for the comparison.
+ */
+function statesDedupTable({ inputs }: Profile): boolean {
+  const [own, window] = [inputs.get('inbox.shortWindow.length'), inputs.get('inbox.window')];
+  const isCopy = own?.outranksWindow !== true && isUserEntered(window) && window?.value === own?.value;
+  return isUserEntered(own) && !isCopy;
+}
 
 /**
  * The designs that a stated design name can mean. They have only the parts, such as a dedup table, that the name
@@ -37,7 +47,9 @@ export function listStatedDesigns(context: DesignContext, name: string, recommen
     isExplicit(profile, 'inbox.shortWindow.length') &&
     named.includes(designs.storedPosition)
   )
-    return named.filter((design) => design !== designs.storedPosition);
+    return named.filter((design) =>
+      statesDedupTable(profile) ? hasDedupTable(design) : design !== designs.storedPosition,
+    );
   const isKeyAlone =
     named.includes(designs.externalIdempotencyKey) &&
     readOptionalChoice(profile, 'practices.callResults') === 'dropped';
