@@ -45,7 +45,7 @@ function decodeProfile(bytes: Uint8Array, name: string): string {
 }
 
 /** The file name that messages use for standard input. */
-const standardInput = 'standard input';
+export const standardInput = 'standard input';
 
 /**
  * Gives the profile loader access to the built-in presets and to local files. A relative path is resolved from the

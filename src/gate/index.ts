@@ -6,7 +6,7 @@ export { buildFindingsRow, buildFleetRow, type FleetRowOptions } from './fleet.t
 export { type Baseline, isPassingOutcome, judgeBudgets, noBaseline } from './judge.ts';
 export { judgeWithFixes } from './budget-fix.ts';
 export { type Counterpart, judgeGate } from './judge-gate.ts';
-export { pairRenames, type UnpairedProfile } from './renames.ts';
+export { pairRenames, type Renames, type UnpairedProfile } from './renames.ts';
 export { listUnselectedEdits } from './setting-edits.ts';
 export { findCauses } from './causes.ts';
 export { compareBudgets } from './budget-changes.ts';

@@ -1,13 +1,16 @@
 import { readFileSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { basename, relative, resolve } from 'node:path';
+import { convertPathToPattern } from 'tinyglobby';
 import { decodeText } from '../../files/text.ts';
-import { expandOperand, findMatches } from '../../files/operands.ts';
+import { type Expansion, expandOperand, findMatches, isGlob } from '../../files/operands.ts';
+import { listAncestors, resolveLinks } from '../../files/repository.ts';
 import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
 import { displayName, isUrl, readProfile } from '../../files/profile-files.ts';
 import type { Io } from '../io.ts';
 import { labelSource } from '../../tools/connections/database-url.ts';
 import type { Configuration } from '../profile/settings-files.ts';
+import { findLinks, isFollowed } from './skipped-paths.ts';
 
 /** One profile in a fleet, which is the set of all profiles that one `check` or `diff` command covers. */
 export interface FleetMember {
@@ -67,7 +70,28 @@ function expandToMembers(
   if (isUrl(operand)) return [{ name: operand, kind: 'file' }];
   const found = expandOperand(operand, cwd, { directory: directoryOptions, glob: globOptions });
   if (found.kind === 'file') return [{ name: displayName(found.path, cwd), kind: 'file' }];
-  return selectProfiles(found.root, found.paths, exclusions, cwd).filter(isNotOutput);
+  const paths = [...found.paths, ...findLinkedProfiles(operand, found, cwd)].toSorted();
+  return selectProfiles(found.root, paths, exclusions, cwd).filter(isNotOutput);
+}
+
+/** The links that a directory or glob selects, unless it also selects their files. */
+function findLinkedProfiles(
+  operand: string,
+  { kind, root, paths }: Exclude<Expansion, { kind: 'file' }>,
+  cwd: string,
+): readonly string[] {
+  const top =
+    kind === 'glob'
+      ? listAncestors(resolve(cwd, operand)).findLast((path) => !isGlob(relative(cwd, path) || '.'))
+      : root;
+  const links = findLinks(top ?? root);
+  const followed = new Set(links.filter((link) => isFollowed(link, cwd)));
+  if (followed.size === 0) return [];
+  const others = links.filter((link) => !followed.has(link)).map((link) => `${convertPathToPattern(link)}/**`);
+  const search = { followSymbolicLinks: true, ignore: [...globOptions.ignore, ...others] };
+  const all = expandOperand(operand, cwd, { directory: { ...directoryOptions, ...search }, glob: search });
+  const targets = new Set(paths.map(resolveLinks));
+  return all.kind === 'file' ? [] : all.paths.filter((path) => followed.has(path) && !targets.has(resolveLinks(path)));
 }
 
 /**

@@ -2,9 +2,14 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { sanitizeLine } from '../../errors/input-error.ts';
 import { findMatches, hasProfileExtension } from '../../files/operands.ts';
+import { findRepository, isInRepository } from '../../files/repository.ts';
 import { hasCode } from '../../files/system-error.ts';
 
 const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/** A pull request can add a link to any file on the CI runner, so only one to a file in the repository is followed. */
+export const isFollowed = (link: string, cwd: string): boolean =>
+  existsSync(link) && statSync(link).isFile() && isInRepository(realpathSync(link), findRepository(link, cwd));
 
 /** A note for each place below the directories among the operands where the search for profiles stops. */
 export function describeSkipped(operands: readonly string[], cwd: string): readonly string[] {
@@ -12,23 +17,29 @@ export function describeSkipped(operands: readonly string[], cwd: string): reado
   const named = paths.map((path) => realpathSync(path) + sep);
   const hidesProfiles = (link: string): boolean =>
     existsSync(link) &&
+    !isFollowed(link, cwd) &&
     (hasProfileExtension(link) || isDirectory(link)) &&
     !named.some((path) => (realpathSync(link) + sep).startsWith(path));
   const note = (path: string, reason: string): string => sanitizeLine(`Not checked: ${relative(cwd, path)} ${reason}.`);
   return paths
     .filter(isDirectory)
     .flatMap(listDirectories)
-    .flatMap((directory) => {
-      try {
-        return listLinks(directory)
-          .filter(hidesProfiles)
-          .map((link) => note(link, 'is a symbolic link. Name it as an argument to check it'));
-      } catch (error) {
-        if (hasCode(error, 'EACCES')) return note(directory, 'cannot be read');
-        throw error;
-      }
-    });
+    .flatMap(
+      (directory) =>
+        readLinks(directory)
+          ?.filter(hidesProfiles)
+          .map((link) =>
+            note(
+              link,
+              'is a symbolic link that leads to no file in the repository. Name it as an argument to check it',
+            ),
+          ) ?? note(directory, 'cannot be read'),
+    );
 }
+
+/** The symbolic links below a directory. */
+export const findLinks = (root: string): readonly string[] =>
+  isDirectory(root) ? listDirectories(root).flatMap((directory) => readLinks(directory) ?? []) : [];
 
 const listDirectories = (root: string): readonly string[] => [
   root,
@@ -39,7 +50,14 @@ const listDirectories = (root: string): readonly string[] => [
   }).filter(isDirectory),
 ];
 
-const listLinks = (directory: string): readonly string[] =>
-  readdirSync(directory, { withFileTypes: true })
-    .filter((entry) => entry.isSymbolicLink() && !/^\.|^node_modules$/.test(entry.name))
-    .map(({ name }) => join(directory, name));
+/** Undefined if the directory cannot be read. */
+function readLinks(directory: string): readonly string[] | undefined {
+  try {
+    return readdirSync(directory, { withFileTypes: true })
+      .filter((entry) => entry.isSymbolicLink() && !/^\.|^node_modules$/.test(entry.name))
+      .map(({ name }) => join(directory, name));
+  } catch (error) {
+    if (hasCode(error, 'EACCES')) return undefined;
+    throw error;
+  }
+}

@@ -6,8 +6,8 @@ import { describeSystemError, hasCode } from '../system-error.ts';
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * A revision cannot be read. This is no InputError, because an invalid baseline profile passes as new, and a baseline
- * that has not been fetched must not.
+ * A revision cannot be read. This is no InputError, because an invalid baseline profile can be accepted, and a
+ * baseline that has not been fetched must not.
  */
 export class GitError extends Error {
   override readonly name = 'GitError';
@@ -57,6 +57,16 @@ export class GitRepository {
 
   listRemotes(): readonly string[] {
     return this.#read(['remote']).split('\n').filter(Boolean);
+  }
+
+  /** Whether git ignores a file or directory that it does not track. False without git or a repository. */
+  ignores(path: string): boolean {
+    try {
+      return this.#spawn(['check-ignore', '--quiet', '--', path]).status === 0;
+    } catch (error) {
+      if (error instanceof GitError) return false;
+      throw error;
+    }
   }
 
   /** The id of the commit that a revision names, if the repository has it. */

@@ -9,7 +9,7 @@ import type { Rule } from './rule.ts';
 
 export type RuleDescription = { readonly id: string } & Pick<Rule, 'level' | 'when' | 'why'>;
 
-/** The ways in which a change protects messages less well than its baseline. */
+/** The ways in which a change protects messages less well than its baseline, or may do so. */
 const regressionRules = [
   {
     id: 'baseline.weaker-guarantee',
@@ -35,6 +35,24 @@ const regressionRules = [
     when: 'A setting that was read in the baseline cannot be read, or the window is shortened while a delay is not read.',
     why: 'The check cannot tell whether the change is safe, and would pass later edits to that setting.',
   },
+  {
+    id: 'baseline.table-removed',
+    level: 'failure',
+    when: "The change removes a table, and the new design is not the one that is recommended for the baseline's own facts.",
+    why: 'A fact that the same change states, such as that nothing is resent, has not been reviewed yet.',
+  },
+  {
+    id: 'baseline.not-deployed',
+    level: 'failure',
+    when: 'The plan has a table or a longer window that the baseline lacks, and the profile does not state it.',
+    why: 'What the planner chooses is not installed, so the service keeps its old tables and window.',
+  },
+  {
+    id: 'baseline.invalid',
+    level: 'failure',
+    when: 'The baseline of a profile cannot be read or planned, or a new profile may be one of several removed ones.',
+    why: 'The change is compared with nothing, so a regression would pass.',
+  },
 ] as const satisfies readonly RuleDescription[];
 
 /**
@@ -47,12 +65,6 @@ const baselineRules: readonly RuleDescription[] = [
     level: 'failure',
     when: 'A budget with a baseline limit fails. The budget reports it, and this id accepts it for one change.',
     why: 'Intended growth should need a reason, not a looser budget.',
-  },
-  {
-    id: 'baseline.invalid',
-    level: 'warning',
-    when: 'The profile in the baseline directory cannot be planned.',
-    why: 'The change is compared with nothing, so a regression would pass.',
   },
 ];
 

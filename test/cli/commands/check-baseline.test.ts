@@ -183,7 +183,7 @@ describe('the changes', () => {
     const cwd = createChange(priced, priced + grown, others);
     const [open] = (await run(cwd, `${gate} --fail-on failure --format markdown`)).stdout.split('<details>');
     expect(open).toMatch(
-      /a.yaml.*Failed budget.*new.yaml \(new\).*gone.yaml \(removed\).*Existing failures.*old.yaml/s,
+      /new.yaml \(not compared\).*a.yaml.*Failed budget.*gone.yaml \(removed\).*Existing failures.*old.yaml/s,
     );
   });
 

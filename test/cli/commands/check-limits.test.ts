@@ -20,9 +20,10 @@ test('links to profiles that are not checked are named', async () => {
   const cwd = folderWith({ 'services/deep/a.yaml': service, 'other/b.yaml': service });
   const links = { more: '../other', 'deep/b.yaml': '../../other/b.yaml', 'deep/up': '..', loop: 'loop' };
   for (const [link, target] of Object.entries(links)) symlinkSync(target, join(cwd, 'services', link));
-  const { code, stderr } = await runInMemory(['check', 'services'], { cwd });
-  expect([code, stderr.match(/(?<=Not checked: )\S+/g)]).toEqual([0, ['services/more', 'services/deep/b.yaml']]);
+  const { code, stdout, stderr } = await runInMemory(['check', 'services'], { cwd });
+  expect([code, stderr.match(/(?<=Not checked: )\S+/g)]).toEqual([0, ['services/more']]);
+  expect(stdout).toContain('2 profiles checked');
   const named = await runInMemory(['check', 'services', 'services/more'], { cwd });
   expect(named.stderr).toBe('');
-  expect(named.stdout).toContain('2 profiles checked');
+  expect(named.stdout).toContain('services/more/b.yaml');
 });

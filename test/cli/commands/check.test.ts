@@ -217,7 +217,7 @@ describe('a baseline of a check', () => {
       ['a.yaml', 0],
       ['preset:payments-ledger', 0],
     ] as const) {
-      expect((await check(cwd, 'a.yaml', '--baseline', baseline)).code, baseline).toBe(code);
+      expect((await check(cwd, 'a.yaml', '--baseline', baseline, '--fail-on', 'budget')).code, baseline).toBe(code);
     }
   });
 
@@ -227,9 +227,9 @@ describe('a baseline of a check', () => {
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain('pass --baseline');
   });
 
-  it('that is invalid does not fail the change that repairs it', async () => {
+  it('that is invalid fails the change, which it cannot be compared with', async () => {
     const cwd = folderWith({ 'a.yaml': grown, 'main/a.yaml': wrong });
-    expect((await check(cwd, 'a.yaml', '--baseline', 'main')).code).toBe(0);
+    expect((await check(cwd, 'a.yaml', '--baseline', 'main')).code).toBe(1);
   });
 
   it('that does not exist exits with 2', async () => {

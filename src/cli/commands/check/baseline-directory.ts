@@ -3,7 +3,7 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { hasProfileExtension } from '../../../files/operands.ts';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
 import { isInside, listAncestors } from '../../../files/repository.ts';
-import { pairRenames, type UnpairedProfile } from '../../../gate/index.ts';
+import { pairRenames, type Renames, type UnpairedProfile } from '../../../gate/index.ts';
 import { InputError, isProfile, readProfileName } from '../../../profile/index.ts';
 import { findMembers } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
@@ -53,11 +53,11 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
   ]);
 }
 
-/** Reads the name that a profile gives itself. Returns undefined if the file is unreadable or is not a profile. */
-export function readProfileIdentity(file: string, cwd: string): Pick<UnpairedProfile, 'name'> | undefined {
+/** Reads a profile and the name that it gives itself. Returns undefined if the file is unreadable or is not a profile. */
+export function readProfileIdentity(file: string, cwd: string): Omit<UnpairedProfile, 'path'> | undefined {
   try {
     const text = readProfile(file, cwd);
-    return isProfile(text) ? { name: readProfileName(text) } : undefined;
+    return isProfile(text) ? { name: readProfileName(text), text: text.text } : undefined;
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;
@@ -83,18 +83,18 @@ export function listRemovedFiles({ base, head }: DirectoryPair, operands: readon
     .map((path) => displayName(path, io.cwd));
 }
 
-/** The earlier path of each new profile that replaces a removed one, as absolute paths in the current tree. */
+/** Pairs the new profiles with the removed ones. All paths are absolute, and in the current tree. */
 export function findRenames(
   directories: DirectoryPair,
   profiles: readonly string[],
   operands: readonly string[],
   io: Io,
-): ReadonlyMap<string, string> {
+): Renames {
   const toBase = (path: string): string | undefined => movePath(path, directories.head, directories.base);
   const isNew = (path: string): boolean => !existsSync(toBase(path) ?? path);
   const selected = profiles.map((name) => resolve(io.cwd, name));
   const newProfiles = selected.filter(isNew);
-  if (newProfiles.length === 0) return new Map();
+  if (newProfiles.length === 0) return pairRenames([], []);
   // An operand that names one file selects nothing that was removed, so its directory is searched too.
   const folders = [...new Set(newProfiles.map((path) => dirname(path)))];
   const listFolder = (folder: string): readonly string[] =>

@@ -33,7 +33,7 @@ export async function diffDirectories(base: string, head: string, parse: Parse, 
   const changes: ProfileChange[] = [];
   const faults: FleetFault[] = [];
   let unchanged = 0;
-  const renames = pairRenames(
+  const { pairs: renames } = pairRenames(
     await listUnpaired(after, before, parse, io),
     await listUnpaired(before, after, parse, io),
   );
@@ -109,8 +109,8 @@ async function listUnpaired(
 ): Promise<readonly UnpairedProfile[]> {
   const unpaired: UnpairedProfile[] = [];
   for (const [path, file] of own) {
-    const { snapshot } = await readSide(other.has(path) ? undefined : file, parse, io);
-    if (snapshot !== undefined) unpaired.push({ path, name: snapshot.profile.name });
+    const { snapshot, text } = await readSide(other.has(path) ? undefined : file, parse, io);
+    if (snapshot && text) unpaired.push({ path, name: snapshot.profile.name, text: text.text });
   }
   return unpaired;
 }
