@@ -20,6 +20,7 @@ export const profileChanges = v.array(
       described(v.array(unseenEdit), 'The edits to the configuration that the plans do not reflect.'),
     ),
     pricesChanged: described(flag, 'Whether the two sides use price files with different contents.'),
+    needsMigration: v.exactOptional(described(flag, 'Present if the tables or their store change.')),
     base: v.exactOptional(summary),
     head: v.exactOptional(summary),
   }),

@@ -3,7 +3,6 @@ import {
   assessDesignIn,
   designOf,
   evaluateProfile,
-  hasDedupTable,
   inputDelays,
   listDelayInputs,
   pinWindows,
@@ -14,17 +13,13 @@ import {
   nameEffect,
 } from '../model/index.ts';
 import { isStated, type Profile } from '../model/inputs.ts';
-import { listInputChanges, copyInputs } from './input-changes.ts';
+import { copyInputs } from './input-changes.ts';
 
 /** From the lowest impact to the highest. */
 const impacts: readonly unknown[] = ['none', 'internal', 'user-visible', 'financial'];
 
 /** The rank of the profile's impact (`effect.harm`) in `impacts`. 0 is `none`. */
 const rankImpact = ({ profile }: Protection): number => impacts.indexOf(profile.inputs.get('effect.harm')?.value);
-
-/** The name of the design that the profile states, if any. One name can cover several variants of a design. */
-const readDesignName = ({ profile: { inputs } }: Protection): unknown =>
-  (inputs.get('design') ?? inputs.get('practices.reliesOn'))?.value;
 
 /**
  * Whether the design's guarantee depends on an idempotent effect, although the profile declares a non-idempotent update
@@ -55,34 +50,6 @@ export const listWaivers = (base: Protection, head: Protection): readonly string
     ? ['the design relies on an upsert, but effect.kind is still update']
     : []),
 ];
-
-/** An edit to one of these inputs means that the user has really changed the implementation. */
-const implementationInputs = [
-  'source.system',
-  'effect.system',
-  'effect.then',
-  'inbox.store',
-  'inbox.shortWindow.length',
-  'inbox.retention.kind',
-  'inbox.table.columns',
-  'inbox.claim.expiry',
-  'practices.callResults',
-] as const;
-
-/**
- * Assesses the changed profile with the baseline's design, which is presumably still the deployed one. This applies if
- * both profiles state the same design name, the planner resolves it to different variants, and no edit says that the
- * implementation changed. Otherwise returns undefined.
- */
-export function assessWithBaselineDesign(base: Protection, head: Protection): Protection | undefined {
-  if (base.key === head.key || readDesignName(head) === undefined || readDesignName(head) !== readDesignName(base))
-    return undefined;
-  const hasNewImplementation = listInputChanges(base.profile, head.profile).some(
-    ({ path, isEdit }) => isEdit && implementationInputs.some((each) => each === path),
-  );
-  const statesDedupTable = hasDedupTable(designOf(head)) && isStated(head.profile, 'inbox.shortWindow.length');
-  return hasNewImplementation || statesDedupTable ? undefined : assessDesignIn(head.profile, base.key);
-}
 
 /**
  * Lists the inputs that the change deleted and whose deletion shortens a maximum delay. Skips a delay that the change

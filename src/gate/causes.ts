@@ -1,6 +1,7 @@
 // Explains the failures that a change introduces since its baseline, by searching for edits that remove them.
 import {
   assessProtection,
+  type BudgetVerdict,
   type Cause,
   type FixStep,
   isRegression,
@@ -25,6 +26,8 @@ interface Trial {
   readonly result: GateResult;
   /** The rules whose findings it removes. */
   readonly rules: readonly string[];
+  /** The budgets that fail with it, and did not before. */
+  readonly budgets: readonly BudgetVerdict[];
 }
 
 /** The level `failure` always counts, even under a lenient `--fail-on`, and warnings count if the policy includes them. */
@@ -49,7 +52,7 @@ const listNewRules = ({ plan }: GateResult, terms: Terms): readonly string[] =>
     .map(({ rule }) => rule);
 
 /**
- * Undefined if the candidate causes a new failure. One that only undoes edits may bring back what the baseline had. A
+ * Undefined if the candidate causes a new failure other than that of a budget. One that only undoes edits may bring back what the baseline had. A
  * loss of protection against the baseline is a regression, and so a failure.
  */
 function attempt(candidate: Candidate, from: GateResult, terms: Terms): Trial | undefined {
@@ -57,27 +60,31 @@ function attempt(candidate: Candidate, from: GateResult, terms: Terms): Trial | 
   const isRevert = candidate.steps.every(({ kind }) => kind !== 'set');
   const isExcused = ({ kind, id, level }: Problem): boolean =>
     kind === 'protection' ? isRevert || terms.baseline.kind === 'plan' : isRevert && isInBaseline(id, level, terms);
-  if (added.some((problem) => (problem.kind === 'protection' || fails(problem, terms)) && !isExcused(problem)))
-    return undefined;
+  const harms = added.filter((each) => (each.kind === 'protection' || fails(each, terms)) && !isExcused(each));
+  if (harms.some(({ kind }) => kind !== 'budget')) return undefined;
+  const budgets = result.gate.budgets.filter(({ expression }) => harms.some(({ id }) => id === expression));
   const failures = listFailures(result, terms);
   const rules = from.plan.findings
     .map(({ rule }) => rule)
     .filter((rule) => removed.some(({ id }) => id === rule) && !failures.includes(rule));
-  return { candidate, result, rules };
+  return { candidate, result, rules, budgets };
 }
 
-/** The first candidate that removes a failure which the baseline does not have. */
+/** The first candidate that removes a failure which the baseline does not have, if possible within the budgets. */
 function findFix(from: GateResult, terms: Terms): Trial | undefined {
   const base = terms.baseline.kind === 'plan' ? terms.baseline : undefined;
   const newRules = listNewRules(from, terms);
   if (newRules.length === 0) return undefined;
   // `protection` is absent if the baseline is a saved plan whose inputs this version cannot plan. No reverts to such a
   // baseline are tried.
-  for (const candidate of listCandidates(from.plan, base?.protection && base.profile)) {
+  let overBudget: Trial | undefined;
+  for (const candidate of listCandidates(from.plan, base?.protection)) {
     const trial = attempt(candidate, from, terms);
-    if (newRules.some((rule) => trial?.rules.includes(rule))) return trial;
+    if (trial === undefined || !newRules.some((rule) => trial.rules.includes(rule))) continue;
+    if (trial.budgets.length === 0) return trial;
+    overBudget ??= trial;
   }
-  return undefined;
+  return overBudget;
 }
 
 /**
@@ -118,6 +125,7 @@ export function findCauses(stated: Plan, judged: GateResult, terms: Terms): read
   return trials.map((trial) => ({
     rules: trial.rules,
     fix: trial.candidate.steps,
+    budgets: trial.budgets,
     alternative: base ? findUndo(trial, judged, base.profile, terms) : [],
     notes:
       base && trial === regressed

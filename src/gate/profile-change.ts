@@ -6,6 +6,7 @@ import {
   type ProfileChange,
   summarizeProtection,
 } from '../model/index.ts';
+import { needsMigration } from './deployment.ts';
 import { compareFindings } from './diff.ts';
 import { isBookkeeping, type Profile } from '../model/inputs.ts';
 import { listInputChanges, isFromConfigFiles } from './input-changes.ts';
@@ -40,6 +41,9 @@ export function compareVersions(
     inputs: before && after ? locateChanges(before.profile, after.profile) : [],
     ...(unseen.length > 0 && { unseen }),
     pricesChanged: oldPrices !== undefined && newPrices !== undefined && oldPrices !== newPrices,
+    ...(before?.protection &&
+      after?.protection &&
+      needsMigration(before.protection, after.protection) && { needsMigration: true }),
     ...(before && { base: summarizeDesign(before) }),
     ...(after && { head: summarizeDesign(after) }),
     ...(renamedFrom !== undefined && { renamedFrom }),

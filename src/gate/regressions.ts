@@ -13,12 +13,8 @@ import {
   type UncoveredDelay,
 } from '../model/index.ts';
 import { printEstimate } from '../units/index.ts';
-import {
-  assessWithBaselineAssumptions,
-  assessWithBaselineDesign,
-  listDeletedDelays,
-  listWaivers,
-} from './baseline-assumptions.ts';
+import { assessWithBaselineAssumptions, listDeletedDelays, listWaivers } from './baseline-assumptions.ts';
+import { adviseDeploying, describeRemoved, describeUndeployed } from './deployment.ts';
 import { listInputChanges, copyInputs } from './input-changes.ts';
 import { compareRoutes } from './route-edits.ts';
 import {
@@ -47,29 +43,8 @@ interface Comparison {
   readonly notes: readonly string[];
 }
 
-/**
- * Finds where the changed service (`stated`) protects messages less well than its baseline (`base`).
- * A design name such as `stored-offsets` can resolve to other parts after a change, although nobody has built them yet.
- * The change is then compared twice: with the parts that it would now get, and with those that the baseline has.
- */
+/** Finds where the changed service (`stated`) protects messages less well than its baseline (`base`). */
 export function compareProtection(base: Protection, stated: Protection): Comparison {
-  const [asPlanned, withBaselineDesign] = [compareAsGiven(base, stated), assessWithBaselineDesign(base, stated)];
-  if (withBaselineDesign === undefined) return asPlanned;
-  const asBuilt = compareAsGiven(base, withBaselineDesign);
-  // If the change needs fewer parts than the baseline has, the spare ones keep running, so they still count.
-  const [before, after] = [designOf(base), designOf(stated)];
-  if (before.components?.includes(after) === true) return asBuilt;
-  if (asBuilt.regressions.length === 0) return asPlanned;
-  if (asPlanned.regressions.length > 0) return asBuilt;
-  const cause = `The baseline has the design "${before.name}", and this change needs "${after.name}". Build that first.`;
-  return {
-    ...asBuilt,
-    notes: [cause, ...asBuilt.notes],
-    regressions: asBuilt.regressions.map((each) => ({ ...each, advice: `${cause} ${each.advice}` })),
-  };
-}
-
-function compareAsGiven(base: Protection, stated: Protection): Comparison {
   const deleted = listDeletedDelays(base, stated);
   const protection = assessWithBaselineAssumptions(base, stated, deleted);
   return {
@@ -142,12 +117,16 @@ function findRegressions(
       unread.length > 0 ? [] : compareValues(base, stated),
     ].find(({ length }) => length > 0) ?? [];
   const open = late.length + unread.length === 0 ? describeOpenDelays(base, stated, head) : [];
+  const undeployed = describeUndeployed(base, stated);
+  // A weaker guarantee or another design explains why a table is gone, and one entry under `accept` should be enough.
+  const removed = isWeaker || undeployed.length > 0 ? [] : describeRemoved(base, stated);
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
     const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
     const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
     const state = [
       ...(rule === 'baseline.setting-not-read' ? adviseStating(base, stated) : []),
       ...(rule === 'baseline.setting-not-read' || clauses === open ? adviseOnDelays(base, stated, head) : []),
+      ...(rule === 'baseline.not-deployed' ? [adviseDeploying(stated)] : []),
     ];
     const accept = `If this is intended, add ${rule} and a reason under accept in the profile.`;
     const advice = fix + restate + [...state, accept].join(' ');
@@ -167,6 +146,10 @@ function findRegressions(
       ? report('baseline.messages-at-risk', 'More messages are at risk', risks, widened.length > 0)
       : []),
     ...(unread.length > 0 ? report('baseline.setting-not-read', 'The change cannot be checked', unread, false) : []),
+    ...(removed.length > 0 ? report('baseline.table-removed', 'A table is removed', removed, false) : []),
+    ...(undeployed.length > 0
+      ? report('baseline.not-deployed', 'The plan relies on what the baseline does not have', undeployed, false)
+      : []),
   ];
 }
 

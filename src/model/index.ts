@@ -58,6 +58,7 @@ export {
   dropsKeyPartitions,
   type Design,
   findKeyTable,
+  hasPartitionedInbox,
   hasSeparateKeys,
   hasTable,
   haveSameTables,

@@ -155,7 +155,10 @@ export interface FixStep {
 /** The findings that one fix removes. */
 export interface Cause {
   readonly rules: readonly string[];
+  /** Empty if no fix is known. */
   readonly fix: readonly FixStep[];
+  /** The budgets that the fix would exceed. */
+  readonly budgets: readonly BudgetVerdict[];
   /** The edits to configuration files that could be reverted instead, if `fix` changes something else. */
   readonly alternative: readonly FixStep[];
   /** Notes on the values that the comparison took from the baseline instead of the changed profile. */

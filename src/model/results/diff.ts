@@ -157,6 +157,8 @@ export interface ProfileChange {
   readonly unseen?: readonly UnseenEdit[];
   /** Whether the two versions use price files with different contents. */
   readonly pricesChanged: boolean;
+  /** Present if the service gets other tables, or keeps them in another store. */
+  readonly needsMigration?: true;
   readonly base?: DesignSummary;
   readonly head?: DesignSummary;
 }

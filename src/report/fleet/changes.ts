@@ -105,14 +105,17 @@ export function compareSides(
   return [...edits, ...compareDesigns(base, head, withProtection).filter((line) => !repeatsEdit(line))];
 }
 
+const migrationNote = 'The tables change, so this needs a migration. See "Adopting a design" in the manual.';
+
 export const listNotes = (
-  { renamedFrom, pricesChanged, base, head, inputs }: ProfileChange,
+  { renamedFrom, pricesChanged, needsMigration, base, head, inputs }: ProfileChange,
   hasTable: boolean,
 ): string[] => [
   ...(inputs.some(({ path, isEdit }) => isEdit && path === 'inbox.window')
     ? omitUndefined([describeRunningWindow(base?.headline, head?.headline)])
     : []),
   ...(renamedFrom !== undefined && !hasTable ? ['Only the path changed.'] : []),
+  ...(needsMigration ? [migrationNote] : []),
   ...(pricesChanged ? ['The price file changed.'] : []),
   ...(base && head && !base.protection
     ? ['The guarantee was not compared: this version cannot plan the inputs of the saved plan.']

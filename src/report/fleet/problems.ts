@@ -1,5 +1,6 @@
 // Describes the failures that a change to a profile introduces, for the report of the `check` command.
 import {
+  type BudgetVerdict,
   type Cause,
   type CheckedChange,
   findRisk,
@@ -12,6 +13,7 @@ import {
   lateDuplicateRules,
 } from '../../model/index.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
+import { budgetSentence } from '../sections/budgets.ts';
 import { inputText } from '../template.ts';
 import { listNewFailures } from './changes.ts';
 import { shorten } from './remarks.ts';
@@ -39,28 +41,27 @@ function describeStep({ kind, path, key, value, text }: FixStep): Text {
   return ['set ', { code: key }, `${kind === 'restore' ? ' back' : ''} to ${shorten(inputText({ path, value }))}`];
 }
 
-const mostSteps = 4;
-
 const isRevert = ({ fix }: Cause): boolean => fix.some(({ kind }) => kind !== 'set');
 
-/** Whether a step undoes a change to the traffic or a delay. The author may be unable to revert such a fact. */
-const isFact = ({ kind, path }: FixStep): boolean => kind !== 'set' && /^(?:workload|horizons)\./.test(path);
+function describeExcess({ note: _note, ...budget }: BudgetVerdict): Text {
+  const remedy: Text =
+    budget.baseline === undefined
+      ? 'Raise the budget too.'
+      : ['Also add ', { code: 'baseline.growth' }, ' with a reason under ', { code: 'accept' }, '.'];
+  return joinSentences([`That exceeds the budget ${budgetSentence(budget).replace(/\.?$/, '.')}`, remedy]);
+}
 
 function describeFix(cause: Cause, failures: readonly FleetFinding[]): Text {
-  const { fix, alternative, notes } = cause;
-  // A long revert refers to the table of profile edits that the report prints below it. That table lacks the edits to
-  // configuration files, so those steps are always spelled out.
-  const inFiles = fix.filter(({ text }) => text !== undefined);
-  const isLong = isRevert(cause) && fix.length - inFiles.length > mostSteps;
-  const steps = joinWithAnd(isLong ? [...inFiles.map(describeStep), 'revert the edits below'] : fix.map(describeStep));
+  const { fix, alternative, notes, budgets } = cause;
+  if (fix.length === 0)
+    return joinSentences([...new Set(failures.flatMap(({ rule, advice = [] }) => (isRegression(rule) ? [] : advice)))]);
   const other = alternative.length === 0 ? [] : [', or ', ...joinWithAnd(alternative.map(describeStep))];
-  const advice = fix.every(isFact)
-    ? failures.filter(({ rule }) => !isRegression(rule)).flatMap((each) => each.advice ?? [])
-    : [];
+  const isStating = !isRevert(cause) && failures.some((finding) => isOfRule(finding, 'baseline.not-deployed'));
   return joinSentences([
-    ['Fix: ', ...steps, ...other, '.'],
+    ['Fix: ', ...joinWithAnd(fix.map(describeStep)), ...other, '.'],
+    ...(isStating ? ['The service must run what the profile states.'] : []),
     ...notes,
-    ...(advice.length === 0 ? [] : ['If you keep the new value, start with this instead:', ...new Set(advice)]),
+    ...budgets.map(describeExcess),
   ]);
 }
 
@@ -97,7 +98,7 @@ function describeCause(cause: Cause, row: FleetRow): readonly Problem[] {
   const failures = findings.filter(({ level }) => level === 'failure');
   // One edit can cause several distinct failures. Show each, so that a reviewer does not accept one without seeing it.
   const shown = [lead];
-  for (const finding of isRevert(cause) ? failures : [])
+  for (const finding of isRevert(cause) || cause.fix.length === 0 ? failures : [])
     if (!shown.some((other) => isRestated(finding, other))) shown.push(finding);
   const message = shown.map((each) => shorten(each.message)).join(' ');
   const quoted = shown.map(({ rule }) => rule);
@@ -106,12 +107,28 @@ function describeCause(cause: Cause, row: FleetRow): readonly Problem[] {
   ];
 }
 
+/** A regression without a tested fix is still one problem with the findings that it restates, which have the advice. */
+function groupUnfixed(findings: readonly FleetFinding[]): readonly Cause[] {
+  const regressions = findings.filter(({ rule }) => isRegression(rule));
+  const restated = findings.filter(
+    (finding) => !regressions.includes(finding) && regressions.some((other) => isRestated(finding, other)),
+  );
+  const rules = [...regressions, ...restated].map(({ rule }) => rule);
+  return restated.length === 0 ? [] : [{ rules, fix: [], alternative: [], notes: [], budgets: [] }];
+}
+
 /** The new failures of a profile. One without a tested fix keeps the advice of its rule. */
 export function listProblems(change: CheckedChange, row: FleetRow): readonly Problem[] {
-  const grouped = (change.causes ?? []).flatMap((cause) => describeCause(cause, row));
+  const { causes = [] } = change;
   const failures = listNewFailures(change, row);
-  const single = row.findings
+  const unfixed = row.findings
     .filter(({ rule, level }) => failures.some((each) => each.rule === rule && each.level === level))
+    .filter(({ rule }) => !causes.some(({ rules }) => rules.includes(rule)));
+  const isCompared = !unfixed.some((finding) => isOfRule(finding, 'baseline.invalid'));
+  const grouped = [...causes, ...(isCompared ? groupUnfixed(unfixed) : [])].flatMap((cause) =>
+    describeCause(cause, row),
+  );
+  const single = unfixed
     .filter((finding) => !grouped.some(({ findings }) => findings.includes(finding)))
     .map((lead): Problem => ({
       lead,

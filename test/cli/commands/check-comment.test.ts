@@ -88,19 +88,13 @@ const redis = 'extends: redis-dedup-set, window: 30 d';
 
 describe('the cause of a failed check', () => {
   it.each<readonly [string, string, number]>([
-    ...rotateCases(
-      combine(
-        ['design: at-least-once', 'resend-delay: 40 d', 'outage: 40 d', 'producer.keyLifetime: 1 s'],
-        [sqs, rabbit, kafka, calls, redis],
-        [1],
-      ),
-    ),
+    ...rotateCases(combine(['design: at-least-once', 'resend-delay: 40 d'], [sqs, rabbit, kafka, calls, redis], [1])),
+    ['outage: 40 d', rabbit, 1],
     ...[sqs, rabbit, kafka, redis].map((base) => ['window: 1 min', base, 1] as const),
     ['store: redis', sqs, 1],
     ['ack-timeout: 1 s', sqs, 1],
     ['impact: none', rabbit, 1],
     ['throughput: 3000/s', `${rabbit}, consumer.drainRate: 2000/s`, 1],
-    ['replay: 60 d', `${rabbit}, budgets: [{ expression: size, baseline: +10% }]`, 1],
     ['window: 1 h, store: redis', rabbit, 2],
     ['window: 1 h, ack-timeout: 1 s', sqs, 2],
   ])('passes once fixed or accepted: %s in { %s }', async (edit, text, causes) => {

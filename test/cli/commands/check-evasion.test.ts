@@ -133,15 +133,15 @@ describe('a deleted delay', () => {
   });
 });
 
-it('warns that an invalid baseline was not compared, and lets its repair pass', async () => {
+it('fails a change whose baseline is invalid, unless that change accepts it', async () => {
   const invalid = refunds.replace('40/s', '40 apples');
   const { code, text, rules } = await edit(invalid, refunds);
-  expect([code, rules]).toEqual([0, ['baseline.invalid']]);
-  expect(text).toMatch(
-    /\(not compared\) The baseline is invalid, so nothing was compared: .*a\.yaml:4.*workload\.throughput/,
-  );
-  expect((await edit(invalid, refunds, 'check services --fail-on warning')).code).toBe(1);
-  expect((await edit(invalid, refunds + accept('baseline.invalid'), 'check services --fail-on warning')).code).toBe(0);
+  expect([code, rules]).toEqual([1, ['baseline.invalid']]);
+  expect(text).toMatch(/\(not compared\) The change cannot be compared .*a\.yaml:4.*workload\.throughput/);
+  expect(text).toContain('add baseline.invalid and a reason under accept');
+  const entry = accept('baseline.invalid');
+  expect((await edit(invalid, refunds + entry, 'check services --fail-on warning')).code).toBe(0);
+  expect((await edit(invalid + entry, refunds + entry)).code).toBe(1);
 });
 
 describe('intended growth', () => {
@@ -179,7 +179,7 @@ it('passes an accepted failure, but shows no ✓ and marks the guarantee as brok
 it('does not treat a non-idempotent update as idempotent because the stated design says so', async () => {
   const upsert = refunds.replace('inbox-table', 'natural-idempotence');
   expect((await edit(refunds, upsert)).rules).toEqual(['baseline.weaker-guarantee']);
-  expect((await edit(refunds, upsert.replace('relative', 'versioned'))).code).toBe(0);
+  expect((await edit(refunds, upsert.replace('relative', 'versioned'))).rules).toEqual(['baseline.table-removed']);
   expect(await edit(upsert, upsert)).toMatchObject({ code: 1, rules: [] });
 });
 

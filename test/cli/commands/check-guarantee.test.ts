@@ -44,9 +44,13 @@ async function readComment(cwd: string, line = gate): Promise<string> {
   return (await run(cwd, `${line} --format markdown`)).stdout.split('<details>')[0] ?? '';
 }
 
-const [weaker, uncovered, atRisk] = ['weaker-guarantee', 'delay-not-covered', 'messages-at-risk'].map(
-  (name) => `baseline.${name}`,
-);
+const [weaker, uncovered, atRisk, removed, undeployed] = [
+  'weaker-guarantee',
+  'delay-not-covered',
+  'messages-at-risk',
+  'table-removed',
+  'not-deployed',
+].map((name) => `baseline.${name}`);
 
 describe('a change fails', () => {
   const offsets = `${kafka}design: stored-offsets\n`;
@@ -55,7 +59,7 @@ describe('a change fails', () => {
   const provider = 'extends: pubsub-to-payment-api\ndesign: provider-key\n';
   it.each([
     ['keys that move to Redis', rabbit, inRedis, weaker],
-    ['an effect that becomes a call', kafka, kafka + call, weaker],
+    ['an effect that becomes a call', kafka, kafka + call, [weaker, undeployed]],
     ['the same with a pinned design', offsets, offsets + call, weaker],
     ['an effect that loses its transaction', rabbit, `${rabbit}effect: { transactional: false }\n`, weaker],
     ['a design that the source cannot run', rabbit, `${rabbit}design: stored-offsets\n`, weaker],
@@ -63,12 +67,17 @@ describe('a change fails', () => {
     ['a shorter window', pinnedHook('30d'), pinnedHook('7d'), uncovered],
     ['a longer delay', pinnedHook('30d'), `${pinnedHook('30d')}horizons: { replay: 90d }\n`, uncovered],
     ['a short window below the resends', offsets, `${offsets}inbox: { shortWindow: { length: 1min } }\n`, uncovered],
-    ['a provider that forgets sooner', provider, `${provider}effect: { idempotencyKeyWindow: 1min }\n`, uncovered],
+    [
+      'a provider that forgets sooner',
+      provider,
+      `${provider}effect: { idempotencyKeyWindow: 1min }\n`,
+      [weaker, uncovered],
+    ],
     [
       'a stronger design with a shorter window',
       inRedis + redrive,
       `${rabbit}${redrive}inbox: { window: 1d }\n`,
-      uncovered,
+      [uncovered, undeployed],
     ],
     [
       'a delay that outgrows the window further',
@@ -81,16 +90,21 @@ describe('a change fails', () => {
       'at-most-once for an idempotent effect',
       inRedis,
       `${rabbit}effect: { kind: absolute }\ndesign: at-most-once\n`,
-      atRisk,
+      [atRisk, removed],
     ],
     ['an acknowledgement on receipt', rabbit, `${rabbit}practices: { progress: on-receipt }\n`, atRisk],
-    ['auto-commit with a hand-off', kafka, `${kafka}practices: { progress: auto-commit, handsOff: true }\n`, atRisk],
+    [
+      'auto-commit with a hand-off',
+      kafka,
+      `${kafka}practices: { progress: auto-commit, handsOff: true }\n`,
+      [atRisk, undeployed],
+    ],
     ['a key written first', rabbit, `${rabbit}practices: { marker: before-effect }\n`, atRisk],
     ['a key written last', rabbit, `${rabbit}practices: { marker: after-effect }\n`, atRisk],
     ['a read before the write', rabbit, `${rabbit}practices: { uniqueness: read-before-write }\n`, atRisk],
   ])('for %s', async (_name, base, head, rule) => {
     const cwd = createChange(base, head);
-    expect(await listRegressions(cwd)).toEqual([rule]);
+    expect(await listRegressions(cwd)).toEqual([rule].flat());
     expect((await run(cwd, gate)).code).toBe(1);
   });
 
@@ -149,12 +163,12 @@ describe('a change passes', () => {
     ['more traffic under claims', inRedis, inRedis + faster],
     ['more traffic that lengthens an uncovered drain', short, short + faster],
     ['less traffic under claims', inRedis, `${inRedis}workload: { throughput: 40/s }\n`],
-    ['keys that move into the transaction', inRedis, rabbit],
+    ['keys that move into the transaction', inRedis, `${rabbit}design: inbox-table\n`],
     ['claims instead of keys that are written once', separate, inRedis],
-    ['a first inbox, even with a short window', none, `${rabbit}inbox: { window: 1d }\n`],
+    ['a first inbox, even with a short window', none, `${rabbit}design: inbox-table\ninbox: { window: 1d }\n`],
     ['a window that covers more', pinnedHook('7d'), pinnedHook('14d')],
     ['a measured rate that drifts', inRedis, `${inRedis}consumer: { crashRate: 10.5/day }\n`],
-    ['an effect that becomes idempotent', rabbit, `${rabbit}effect: { kind: absolute }\ndesign: at-least-once\n`],
+    ['an effect that becomes idempotent', none, `${none}effect: { kind: absolute }\n`],
   ])('for %s', async (_name, base, head) => {
     expect(await listRegressions(createChange(base, head))).toEqual([]);
   });
