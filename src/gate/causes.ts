@@ -62,6 +62,10 @@ function attempt(candidate: Candidate, from: GateResult, terms: Terms): Trial | 
     kind === 'protection' ? isRevert || terms.baseline.kind === 'plan' : isRevert && isInBaseline(id, level, terms);
   const harms = added.filter((each) => (each.kind === 'protection' || fails(each, terms)) && !isExcused(each));
   if (harms.some(({ kind }) => kind !== 'budget')) return undefined;
+  // The baseline's design is no fix for a handler that has outgrown it, although a regression for that exists already.
+  const setsDesign = candidate.steps.some(({ kind, path }) => kind === 'set' && path === 'design');
+  const isWorse = added.some(({ kind, level }) => kind !== 'budget' && level !== 'info');
+  if (setsDesign && isWorse && result.plan.findings.some(({ rule }) => isRegression(rule))) return undefined;
   const budgets = result.gate.budgets.filter(({ expression }) => harms.some(({ id }) => id === expression));
   const failures = listFailures(result, terms);
   const rules = from.plan.findings

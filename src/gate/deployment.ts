@@ -108,10 +108,10 @@ export function describeUndeployed(base: Deployment, head: Deployment): readonly
   ];
 }
 
-/** Some tables, such as the consumer's outbox, have no input that states them. */
-export const adviseDeploying = (head: Deployment): string =>
-  head.profile.inputs.has('design') && findWindow(head)?.isChosen !== true
-    ? 'Create that before you deploy this change.'
+/** No input states the consumer's outbox. It follows from the effects. */
+export const adviseDeploying = (base: Deployment, head: Deployment): string =>
+  subtractTables(head, base, 'role').some(({ role }) => role === 'consumer-outbox')
+    ? 'Create the outbox before you deploy this change.'
     : 'State the design and the window in the profile, and deploy what you state.';
 
 /** Whether the baseline's plan recommends these tables, before or after its fixes. */

@@ -126,7 +126,7 @@ function findRegressions(
     const state = [
       ...(rule === 'baseline.setting-not-read' ? adviseStating(base, stated) : []),
       ...(rule === 'baseline.setting-not-read' || clauses === open ? adviseOnDelays(base, stated, head) : []),
-      ...(rule === 'baseline.not-deployed' ? [adviseDeploying(stated)] : []),
+      ...(rule === 'baseline.not-deployed' ? [adviseDeploying(base, stated)] : []),
     ];
     const accept = `If this is intended, add ${rule} and a reason under accept in the profile.`;
     const advice = fix + restate + [...state, accept].join(' ');

@@ -111,6 +111,11 @@ describe('a fix', () => {
     expect((await change(base, head, { 'resend-window': '8h', ...more })).code).toBe(0);
   });
 
+  test('does not keep an inbox for a handler that now calls a service', async () => {
+    const failed = await change(sqs, sqs, { effect: 'email' });
+    expect(readFixes(failed)).toMatchObject({ design: 'claim' });
+  });
+
   test.each([
     ['14d', '14 d'],
     ['15d', '15 d'],
