@@ -62,6 +62,7 @@ export {
   precedenceOf,
   type Profile,
   quantity,
+  type ItemSource,
   type ResolvedInput,
   type TableSection,
   withValues,

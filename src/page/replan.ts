@@ -24,7 +24,7 @@ const inputSchema: v.GenericSchema<ResolvedInput> = v.object({
   followsWindow: mark,
   growth: v.exactOptional(v.object({ factor: v.number(), least: v.number() })),
   hides: v.exactOptional(v.lazy(() => inputSchema)),
-} satisfies Record<Exclude<keyof ResolvedInput, 'excerpts'> | keyof typeof input.entries, v.GenericSchema>);
+} satisfies Record<Exclude<keyof ResolvedInput, 'excerpts' | 'items'> | keyof typeof input.entries, v.GenericSchema>);
 
 const embeddedSchema = v.object({
   name: v.exactOptional(v.string()),

@@ -14,6 +14,7 @@ import {
 } from '../model/inputs.ts';
 import { findEngine, shareWindow } from '../model/index.ts';
 import { selectSource } from '../systems/clients.ts';
+import { addUpBudgets } from './budgets.ts';
 import { checkCommitRule, findInconsistencies, rejectEmptyProfile } from './consistency.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
 import { withoutReplacedEffect } from './effect-list.ts';
@@ -108,6 +109,8 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   );
   unifyTimeouts(merged, statedLayers);
   keepPresetShape(merged, statedLayers);
+  const budgets = addUpBudgets(statedLayers);
+  if (budgets !== undefined) merged.set(budgets.path, budgets);
   const faults: Fault[] = [
     ...readFaults,
     ...findContradictions(statedLayers),
@@ -333,7 +336,7 @@ function buildProfile(
   for (const path of inputPaths) {
     const statement = merged.get(path);
     if (statement === undefined) continue;
-    const { value, range, written, origin, alias, growth, excerpts } = statement;
+    const { value, range, written, origin, alias, growth, excerpts, items } = statement;
     const hides = findOverriddenSetting(statement, settings);
     inputs.set(path, {
       path,
@@ -345,6 +348,7 @@ function buildProfile(
       ...(growth && { growth }),
       ...(excerpts && { excerpts }),
       ...(hides && { hides }),
+      ...(items && { items }),
       ...(outranksWindow(statement) && { outranksWindow: true }),
     });
   }

@@ -1,6 +1,7 @@
 import { inputAt, type InputDeclaration, inputs, findChoice, spellClearly } from '../model/inputs.ts';
 import type { Fault } from '../errors/input-error.ts';
 import { quoteForShell } from '../errors/shell-word.ts';
+import { locateBudgets } from './budgets.ts';
 import { expectedEffects, firstEffectPath, objectToEffects, secondEffectPath, splitEffects } from './effect-list.ts';
 import { type FaultList, MAX_FAULTS } from './fault-list.ts';
 import {
@@ -218,6 +219,7 @@ class StatementReader {
         origin,
         ...(short && { short }),
         ...(alias !== undefined && { alias }),
+        ...(current === 'budgets' && { items: locateBudgets(tree, this.#provenance) }),
         ...(factor && { value: factor, growth: { factor, least: 0 } }),
       };
       this.#store(statement, short?.onLog === undefined ? (short?.path ?? path) : target, tree.position);

@@ -1,3 +1,4 @@
+import type { InputLocation } from '../../errors/location.ts';
 import type { Checked, IdMap } from './ids.ts';
 import type { Applicability, Column } from './input.ts';
 import {
@@ -110,6 +111,12 @@ export interface ResolvedInput {
   readonly excerpts?: readonly Excerpt[];
   /** For a stated value: the value in the configuration files that it overrides. */
   readonly hides?: ResolvedInput | undefined;
+  /** For `budgets`, whose items can come from several files: where each one is written. */
+  readonly items?: readonly ItemSource[];
+}
+
+export interface ItemSource extends InputLocation {
+  readonly origin: Origin;
 }
 
 /** A capacity of `factor` times the throughput in msg/s, and at least `least`. */

@@ -158,9 +158,10 @@ const renderDiagram = (id: string, title: string, content: Html): Html =>
 
 /**
  * Removes `excerpts`, which have hashes of configuration text, because a short secret can be guessed from its hash.
- * `hides` is the configured value that a stated value overrides, and can have excerpts too.
+ * `hides` is the configured value that a stated value overrides, and can have excerpts too. The page judges no budgets,
+ * so it does not need their `items`.
  */
-const omitExcerpts = ({ excerpts: _excerpts, hides, ...input }: ResolvedInput): ResolvedInput => ({
+const omitExcerpts = ({ excerpts: _excerpts, items: _items, hides, ...input }: ResolvedInput): ResolvedInput => ({
   ...input,
   ...(hides && { hides: omitExcerpts(hides) }),
 });
