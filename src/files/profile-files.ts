@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { presetTrees } from '../generated/preset-trees.ts';
 import { InputError, type ProfileSources, type ProfileText } from '../profile/index.ts';
+import { looksLikeFile, standardInput } from '../profile/layers.ts';
 import { TOO_LONG } from '../profile/yaml-tree.ts';
 import { findClosestMatch } from '../units/index.ts';
 import { readBoundedBytes, readBoundedStream, UnreadableFileError } from './bounded-bytes.ts';
@@ -43,9 +44,6 @@ function decodeProfile(bytes: Uint8Array, name: string): string {
   if (invalid >= 0) throw createReadError(name, 'it is not valid UTF-8', text.slice(0, invalid).split('\n').length);
   return text;
 }
-
-/** The file name that messages use for standard input. */
-export const standardInput = 'standard input';
 
 /**
  * Gives the profile loader access to the built-in presets and to local files. A relative path is resolved from the
@@ -113,6 +111,15 @@ export function displayName(path: string, cwd: string): string {
   const isOutside =
     relativePath === '' || relativePath === '..' || relativePath.startsWith(`..${sep}`) || isAbsolute(relativePath);
   return (isOutside ? path : relativePath).split(sep).join('/');
+}
+
+/**
+ * The path by which a profile refers to another file. The reader follows symbolic links, so both paths must be real.
+ * @param file a name as `readProfile` returns it
+ */
+export function referToFile(file: string, profilePath: string, cwd: string): string {
+  const path = relative(dirname(profilePath), resolve(realpathSync(cwd), file)).replaceAll(sep, '/');
+  return looksLikeFile(path) ? path : `./${path}`;
 }
 
 /** The cache limit, chosen to exceed the number of shared files in a repository. Further files are read each time. */

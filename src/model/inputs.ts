@@ -65,6 +65,7 @@ export {
   type ItemSource,
   type ResolvedInput,
   type TableSection,
+  titleOf,
   withValues,
   drainInput,
   type Growth,

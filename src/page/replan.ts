@@ -28,6 +28,7 @@ const inputSchema: v.GenericSchema<ResolvedInput> = v.object({
 
 const embeddedSchema = v.object({
   name: v.exactOptional(v.string()),
+  title: v.exactOptional(v.string()),
   description: v.exactOptional(v.string()),
   inputs: v.array(inputSchema),
   hasOneWindow: v.exactOptional(v.boolean()),

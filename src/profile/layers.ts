@@ -1,10 +1,9 @@
 import { findClosestMatch, findWord } from '../units/index.ts';
 import { type Fault, InputError } from '../errors/input-error.ts';
-import { quoteForShell } from '../errors/shell-word.ts';
 import { FaultList } from './fault-list.ts';
 import { hasSavedSpelling } from './saved-provider-key.ts';
 import type { Tree } from './tree.ts';
-import { fileProvenance, presetProvenance, type Provenance, type ValueLocation, locationOf } from './provenance.ts';
+import { fileProvenance, presetProvenance, type Provenance, locationOf } from './provenance.ts';
 import { readStatements, type MetadataEntry, type Statements } from './statements.ts';
 import { readYaml } from './yaml-tree.ts';
 
@@ -31,8 +30,10 @@ export interface ProfileSources {
 /** A parsed profile and every file or preset that it extends (its bases), highest precedence first. */
 export interface Chain {
   readonly layers: readonly Statements[];
-  /** How many of the layers are files; presets come after them. */
-  readonly fileCount: number;
+  /** The names of the layers that are files; presets come after them. */
+  readonly files: readonly string[];
+  /** What the profile extends directly, in the order of `extends`, with `--preset` in its place. */
+  readonly bases: readonly Pick<Link, 'name' | 'preset'>[];
   readonly faults: readonly Fault[];
 }
 
@@ -47,18 +48,32 @@ interface Link {
   readonly preset: boolean;
 }
 
-const chainCache = new WeakMap<ProfileText, { readonly sources: ProfileSources; readonly chain: Chain }>();
+/** The name of a profile that has no file. The paths in it are relative to the current directory. */
+export const standardInput = 'standard input';
+
+/** The part of a request that names files and presets. */
+export interface ChainRequest {
+  /** A profile in YAML or JSON. It overrides the files and presets that it extends. */
+  readonly profile?: ProfileText;
+  /** The name of a preset, or the path of a file. It counts as the first of its kind under the profile's `extends`. */
+  readonly preset?: string;
+}
+
+const chainCache = new WeakMap<ProfileText, { sources: ProfileSources; preset: string | undefined; chain: Chain }>();
 
 /**
- * Reads a profile file and its bases. The result is cached, because it is needed twice: to find the configuration files
- * listed under `from`, and then to load the profile.
+ * Reads a profile, a preset and their bases. The result is cached, because it is needed twice: to find the
+ * configuration files listed under `from`, and then to load the profile.
  */
-export function readFileChain(text: ProfileText, sources: ProfileSources): Chain {
-  const cache = chainCache.get(text);
-  const chain = cache?.sources === sources ? cache.chain : readChain({ ...text, preset: false }, sources);
-  chainCache.set(text, { sources, chain });
+export function readChain({ profile, preset }: ChainRequest, sources: ProfileSources): Chain {
+  const cache = profile && chainCache.get(profile);
+  if (cache?.sources === sources && cache.preset === preset) return cache.chain;
+  const chain = followChain(profile && { ...profile, preset: false }, preset, sources);
+  if (profile) chainCache.set(profile, { sources, preset, chain });
   return chain;
 }
+
+export const readFileChain = (profile: ProfileText, sources: ProfileSources): Chain => readChain({ profile }, sources);
 
 /** Whether an entry of the `from` key is only a selector, such as `#staging`, which applies to the other entries. */
 export const isSelector = ({ text }: MetadataEntry): boolean => /^#[\w.+-]+$/.test(text);
@@ -80,39 +95,23 @@ export function listFromPaths({ layers }: Chain): readonly MetadataEntry[] {
     : [...paths.filter((entry) => !isSelector(entry)), ...own];
 }
 
-/** Reads a preset and its bases. An unknown name is reported as an error in `--preset`. */
-export function readPresetChain(name: string, sources: ProfileSources): Chain {
-  const preset = findPreset(name, sources);
-  if (preset !== undefined) return readChain(preset, sources);
-  const names = sources.presetNames();
-  const unknown = describeUnknownPreset(
-    name,
-    names,
-    { place: '--preset' },
-    `--preset ${names[0] ?? 'payments-ledger'}`,
-  );
-  // A URL also contains slashes, but must not be reported as a profile file.
-  const isFile = looksLikeFile(name) && !name.includes('://');
-  return { layers: [], fileCount: 0, faults: [isFile ? { ...unknown, ...describeFileAsPreset(name) } : unknown] };
-}
-
 function findPreset(typed: string, sources: ProfileSources): Link | undefined {
   const name = findWord(typed, sources.presetNames()) ?? typed;
   const text = sources.preset(name);
   return text === undefined ? undefined : { name, text, preset: true };
 }
 
-const looksLikeFile = (name: string): boolean => /[/\\]|\.(?:ya?ml|json)$/i.test(name);
+/** Whether a base is named by a path. A URL also contains slashes, but must not be read as a file. */
+export const looksLikeFile = (name: string): boolean => /[/\\]|\.(?:ya?ml|json)$/i.test(name) && !name.includes('://');
 
-const describeFileAsPreset = (file: string): Pick<Fault, 'message' | 'details' | 'expected' | 'example'> => ({
-  message: `"${file}" looks like a file, but a preset is a built-in profile`,
-  details: [
-    'Give a file as an argument of its own, without --preset or preset:.',
-    `To inherit its values, write "extends: ${file}" in your profile.`,
-  ],
-  expected: 'a name that `dedup-planner presets` lists',
-  example: `dedup-planner plan ${quoteForShell(file.replace(/^-/, './-'))}`,
-});
+const presetFlag = '--preset';
+
+/** Adds `--preset` to the entries of `extends`: a name before all others, and a path before the other paths. */
+function insertPreset(entries: readonly MetadataEntry[], preset: string | undefined): readonly MetadataEntry[] {
+  if (preset === undefined) return entries;
+  const index = looksLikeFile(preset) ? entries.findLastIndex(({ text }) => !looksLikeFile(text)) + 1 : 0;
+  return entries.toSpliced(index, 0, { text: preset, place: presetFlag });
+}
 
 const isSameLink = (one: Link, other: Link): boolean => one.name === other.name && one.preset === other.preset;
 
@@ -120,37 +119,42 @@ const isSameLink = (one: Link, other: Link): boolean => one.name === other.name 
  * Follows `extends` depth first. A base that several files share is included once, below all of them, so that it cannot
  * undo what one of them overrides.
  */
-function readChain(first: Link, sources: ProfileSources): Chain {
-  const files: Statements[] = [];
-  const presets: Statements[] = [];
+function followChain(profile: Link | undefined, preset: string | undefined, sources: ProfileSources): Chain {
+  const files: { readonly name: string; readonly statements: Statements }[] = [];
+  const presets: typeof files = [];
   const faults: Fault[] = [];
   const visitedLinks: Link[] = [];
-  const visit = (link: Link, ancestors: readonly Link[]): void => {
-    if (visitedLinks.some((other) => isSameLink(link, other))) return;
-    visitedLinks.push(link);
-    const { statements, faults: own } = ancestors.length > 0 || link.preset ? readBase(link, sources) : readLink(link);
-    faults.push(...own);
-    if (statements === undefined) return;
-    const path = [...ancestors, link];
-    let hasFile = false;
+  const visitBases = (entries: readonly MetadataEntry[], path: readonly Link[]): readonly Link[] => {
+    const bases: Link[] = [];
     try {
-      for (const base of statements.metadata.get('extends') ?? []) {
+      for (const entry of entries) {
         if (visitedLinks.length > MAX_BASES)
-          throw createExtendsError(base, `the profile extends more than ${MAX_BASES} others`);
-        const next = followExtends(base, link, path, sources);
-        if (next.preset && hasFile)
-          throw createExtendsError(base, 'a preset cannot override a file', 'presets first, then files');
-        hasFile ||= !next.preset;
-        visit(next, path);
+          throw createExtendsError(entry, `the profile extends more than ${MAX_BASES} others`);
+        const next = followExtends(entry, path, sources);
+        if (next.preset && bases.some((base) => !base.preset))
+          throw createExtendsError(entry, 'a preset cannot override a file', 'presets first, then files');
+        bases.push(next);
+        if (!visitedLinks.some((other) => isSameLink(next, other))) visit(next, path);
       }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       faults.push(...error.faults);
     }
-    (link.preset ? presets : files).unshift(statements);
+    return bases;
   };
-  visit(first, []);
-  return { layers: [...files, ...presets], fileCount: files.length, faults };
+  const visit = (link: Link, ancestors: readonly Link[]): readonly Link[] => {
+    visitedLinks.push(link);
+    const { statements, faults: own } = link === profile ? readLink(link) : readBase(link, sources);
+    faults.push(...own);
+    if (statements === undefined) return [];
+    const entries = insertPreset(statements.metadata.get('extends') ?? [], link === profile ? preset : undefined);
+    const bases = visitBases(entries, [...ancestors, link]);
+    (link.preset ? presets : files).unshift({ name: link.name, statements });
+    return bases;
+  };
+  const bases = profile ? visit(profile, []) : visitBases(insertPreset([], preset), []);
+  const layers = [...files, ...presets].map(({ statements }) => statements);
+  return { layers, files: files.map(({ name }) => name), bases, faults };
 }
 
 const createExtendsError = (
@@ -192,8 +196,8 @@ function readBase(link: Link, sources: ProfileSources): ParsedLink {
 }
 
 /** Resolves one `extends` entry. Throws an InputError for a missing base, a cycle or a chain that is too long. */
-function followExtends(heading: MetadataEntry, from: Link, visited: readonly Link[], sources: ProfileSources): Link {
-  const next = resolveBase(heading, from, sources);
+function followExtends(heading: MetadataEntry, visited: readonly Link[], sources: ProfileSources): Link {
+  const next = resolveBase(heading, visited.at(-1)?.preset === true, sources);
   const chain = [...visited, next].map(({ name }) => name).join(' → ');
   if (visited.some((link) => isSameLink(link, next)))
     throw createExtendsError(heading, `the profile extends itself: ${chain}`);
@@ -202,32 +206,32 @@ function followExtends(heading: MetadataEntry, from: Link, visited: readonly Lin
   return next;
 }
 
-function resolveBase(heading: MetadataEntry, from: Link, sources: ProfileSources): Link {
-  const { text: target } = heading;
+function resolveBase(heading: MetadataEntry, isInPreset: boolean, sources: ProfileSources): Link {
+  const { text: target, place, position } = heading;
   const preset = findPreset(target, sources);
   if (preset !== undefined) return preset;
-  if (from.preset || !looksLikeFile(target)) {
-    throw new InputError([
-      describeUnknownPreset(target, sources.presetNames(), locationOf(heading), 'extends: payments-ledger'),
-    ]);
-  }
+  if (isInPreset || !looksLikeFile(target)) throw new InputError([describeUnknownPreset(heading, sources.presetNames())]);
   try {
-    return { ...sources.file(target, from.name), preset: false };
+    return { ...sources.file(target, position?.file ?? standardInput), preset: false };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    // Keep the reason for the failure, but report it at the `extends` entry that named the file.
-    throw new InputError(error.faults.map((fault) => ({ ...fault, ...locationOf(heading) })));
+    // Keep the reason for the failure, but report it at the flag or the `extends` entry that named the file.
+    const where =
+      place === presetFlag
+        ? { place: `${place} ${target}`, expected: 'a profile in YAML or JSON', example: `${place} shared/team.yaml` }
+        : locationOf(heading);
+    throw new InputError(error.faults.map((fault) => ({ ...fault, ...where })));
   }
 }
 
-function describeUnknownPreset(name: string, names: readonly string[], where: ValueLocation, example: string): Fault {
-  const suggestion = findClosestMatch(name, names);
+function describeUnknownPreset(heading: MetadataEntry, names: readonly string[]): Fault {
+  const suggestion = findClosestMatch(heading.text, names);
   return {
-    ...where,
-    given: name,
-    message: `unknown preset "${name}"`,
-    expected: `one of ${names.join(', ')}${where.place === '--preset' ? '' : ', or a path to a file'}`,
-    example,
+    ...locationOf(heading),
+    given: heading.text,
+    message: `unknown preset "${heading.text}"`,
+    expected: `one of ${names.join(', ')}, or a path to a file`,
+    example: heading.place === presetFlag ? `${presetFlag} ${names[0] ?? 'payments-ledger'}` : 'extends: payments-ledger',
     ...(suggestion !== undefined && { suggestion: `"${suggestion}"` }),
   };
 }

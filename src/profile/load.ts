@@ -22,11 +22,11 @@ import { FaultList } from './fault-list.ts';
 import { parseFlagValue, type FlagValue, type ProfileValues, valuesToTree } from './input-tree.ts';
 import {
   type Chain,
+  type ChainRequest,
   listFromPaths,
   type ProfileSources,
   type ProfileText,
-  readFileChain,
-  readPresetChain,
+  readChain,
 } from './layers.ts';
 import { resolveLibrary, withoutReplaced } from './library-defaults.ts';
 import { findContradictions, keepPresetShape, type Layer, merge, unifyTimeouts } from './merge.ts';
@@ -57,24 +57,20 @@ export interface SettingsValue extends ResolvedInput {
   readonly onlyWhen?: Applicability;
 }
 
-/** The sources of a profile. For each input, the precedence is: flags, values, profile, settings, preset, base. */
-export interface ProfileRequest {
+/** The sources of a profile. For each input, the precedence is: flags, values, files, settings, presets, base. */
+export interface ProfileRequest extends ChainRequest {
   /** Command-line flags. If several set the same input, the last one wins. */
   readonly flags?: readonly FlagValue[];
   /** The paths of inputs to remove from every source: a flag set them to "unlimited", or the web page cleared them. */
   readonly unset?: readonly string[];
   /** Values passed to the library: numbers in base units, or text such as `7 d`. */
   readonly values?: ProfileValues;
-  /** A profile in YAML or JSON. It overrides the files and presets that it extends. */
-  readonly profile?: ProfileText;
   /** Inputs from the service's configuration files, by path. They override presets, but not profile files. */
   readonly settings?: ReadonlyMap<string, SettingsValue>;
   /** Queues in the configuration files that belong to another broker than the source. Reports list them as ignored. */
   readonly ignoredQueues?: readonly IgnoredQueue[];
   /** The hashes of the configuration files and the settings that could not be read, for comparison with a baseline. */
   readonly evidence?: Evidence | undefined;
-  /** The name of a preset. */
-  readonly preset?: string;
   /** A profile that is already loaded. Its stated inputs are reused without reading its files again. */
   readonly base?: Profile;
   /** Called for each deprecated key or value that was accepted. */
@@ -93,6 +89,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
   const {
     layers: statedLayers,
     parsedSources,
+    title,
     settings,
     evidence = request.base?.evidence,
     faults: readFaults,
@@ -134,6 +131,7 @@ export function loadProfile(request: ProfileRequest, sources: ProfileSources): P
         withStatedCapacity(buildProfile(merged, settings, parsedSources, namedSystems, request.base)),
       ),
     ),
+    ...(title !== undefined && { title }),
     ...(systems.framework && { framework: systems.framework }),
     ...(systems.callee && { callee: systems.callee }),
     ...(systems.unnamedQueue && { unnamedQueue: systems.unnamedQueue }),
@@ -157,6 +155,7 @@ interface RequestLayers {
   readonly layers: readonly Layer[];
   /** The flags, library values, files and presets as parsed, with their metadata and deprecations. */
   readonly parsedSources: readonly Statements[];
+  readonly title: string | undefined;
   /** The values of the configuration files that apply to this service. */
   readonly settings: Layer | undefined;
   readonly evidence: Evidence | undefined;
@@ -164,13 +163,10 @@ interface RequestLayers {
 }
 
 function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLayers {
-  const chains: Chain[] = [
-    ...(request.profile ? [readFileChain(request.profile, sources)] : []),
-    ...(request.preset === undefined ? [] : [readPresetChain(request.preset, sources)]),
-  ];
-  const fileLayers = chains.flatMap(({ layers }) => layers);
+  const chain = readChain(request, sources);
+  const fileLayers = chain.layers;
   // The service's configuration ranks below profile files and above presets, so the layers are split there.
-  const fileCount = chains[0]?.fileCount ?? 0;
+  const fileCount = chain.files.length;
   const found = new FaultList();
   const libraryValues = request.values && readStatements(valuesToTree(request.values), '', programProvenance, found);
   const flags = (request.flags ?? []).map((flag) => readFlag(flag, found));
@@ -188,7 +184,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   const others = request.settings && merge([...stated, defaultStore(stated)]);
   const isApplicable = ({ onlyWhen }: Pick<SettingsValue, 'onlyWhen'>): boolean => meetsCondition(others, onlyWhen);
   const settings = request.settings && layerOfSettings([...request.settings.values()].filter(isApplicable));
-  const paths = chains.flatMap(listFromPaths);
+  const paths = listFromPaths(chain);
   const evidence = request.evidence && {
     ...request.evidence,
     unread: request.evidence.unread.filter(isApplicable),
@@ -204,7 +200,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
     ),
   );
   const faults = [
-    ...chains.flatMap((chain) => chain.faults),
+    ...chain.faults,
     ...found.inOrder(),
     ...[...flags, ...(libraryValues ? [libraryValues] : [])].flatMap(rejectFileKeys),
     ...(request.settings === undefined ? paths.slice(0, 1).map(describeUnreadFrom) : []),
@@ -216,6 +212,7 @@ function readLayers(request: ProfileRequest, sources: ProfileSources): RequestLa
   return {
     layers: withCapacities.layers,
     parsedSources,
+    title: findTitle(chain, parsedSources, request.base),
     settings,
     evidence,
     faults: faults.length > 0 ? faults : [...withShortNames.faults, ...withCapacities.faults],
@@ -405,6 +402,17 @@ function layerOfSettings(inputs: readonly SettingsValue[]): Layer {
 
 const findMetadata = (heading: string, parsedSources: readonly Statements[]): MetadataEntry | undefined =>
   parsedSources.map(({ metadata }) => metadata.get(heading)?.[0]).find((found) => found !== undefined);
+
+/** The name of the first file that a profile extends, without its extension, unless a flag or a file states a name. */
+function findTitle(
+  { layers, files, bases }: Chain,
+  parsedSources: readonly Statements[],
+  base: Profile | undefined,
+): string | undefined {
+  const presets = layers.slice(files.length);
+  if (parsedSources.some((each) => each.metadata.has('name') && !presets.includes(each))) return undefined;
+  return bases.find(({ preset }) => !preset)?.name.replaceAll(/^.*[/\\]|\.(?:ya?ml|json)$/gi, '') ?? base?.title;
+}
 
 const defaults: Layer = new Map(inputPaths.flatMap((path) => readDeclaredDefault(path, inputAt(path))));
 

@@ -94,7 +94,7 @@ export const plan = command({
   epilogue:
     'Each input option is also a key of a profile: --commit-interval 5s is `commit-interval: 5s`.\n\n' +
     'Quantities take units. Rates: 2000/s, 2k msg/s, 1.2M/day. Durations: 5s, 500ms, 1h30m, P7D. Sizes: 120B, 20.7 GB, ' +
-    '2.8 GiB. Fractions: 0.05%, 1 in 2000.\n\nPrecedence, highest first: flags, profile, --from settings, preset, defaults. ' +
+    '2.8 GiB. Fractions: 0.05%, 1 in 2000.\n\nPrecedence, highest first: flags, profile, the file of --preset, --from settings, built-in preset, defaults. ' +
     'If flags set one input twice, the last one wins.',
   run: (args, io) =>
     reportOrSave(

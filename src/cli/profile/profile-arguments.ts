@@ -43,7 +43,7 @@ interface LoadOptions {
 
 /**
  * Loads the profile that the arguments describe. The precedence, highest first, is: flags, the profile file, the
- * configuration files of `--from`, the preset, defaults.
+ * file of `--preset`, the configuration files of `--from`, a built-in preset, defaults.
  */
 export async function loadProfileFromArguments(
   args: ProfileArguments,

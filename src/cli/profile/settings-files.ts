@@ -1,7 +1,7 @@
 import { joinFirstWords, type Profile } from '../../model/inputs.ts';
 import { type ProfileRequest, type ProfileSources } from '../../profile/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
-import { listFromPaths, readFileChain } from '../../profile/layers.ts';
+import { listFromPaths, readChain } from '../../profile/layers.ts';
 import type { ProfileSettings } from '../../tools/settings/files/profile-settings.ts';
 import type { SettingsSources } from '../../tools/settings/files/settings-sources.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
@@ -104,9 +104,9 @@ export class Configuration {
     this.#printNotes(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
   }
 
-  /** The first entry of the profile's `from` key, which may be inherited through `extends`. */
-  #findFromKey({ profile }: ProfileRequest): MetadataEntry | undefined {
-    return profile && listFromPaths(readFileChain(profile, this.#sources))[0];
+  /** The first entry of the profile's `from` key, which may be inherited through `extends` or `--preset`. */
+  #findFromKey(request: ProfileRequest): MetadataEntry | undefined {
+    return listFromPaths(readChain(request, this.#sources))[0];
   }
 
   #printNotes(notes: readonly string[]): void {

@@ -165,6 +165,8 @@ export interface IgnoredQueue {
 /** A validated profile, including defaults. `loadProfile` creates it. */
 export interface Profile {
   readonly name?: string;
+  /** Replaces `name` in the headings of reports. Unlike `name`, it identifies nothing and is not in generated code. */
+  readonly title?: string;
   readonly description?: string;
   readonly inputs: IdMap<InputPath, ResolvedInput>;
   /** The catalogue entries of the producer, source and effect systems that the profile names. */
@@ -207,6 +209,8 @@ export interface Profile {
   /** The content of `cost.prices`, so that the profile can be loaded again without the file. */
   readonly priceFile?: { readonly name: string; readonly text: string };
 }
+
+export const titleOf = ({ title, name }: Profile): string | undefined => title ?? name;
 
 /** Reads a numeric input in its base unit. Returns undefined if it has no value or does not apply. */
 export function quantity(profile: Profile, path: QuantityPath): number | undefined {

@@ -20,7 +20,7 @@ import {
   consumerOutboxTable,
   readHeadline,
 } from '../../model/index.ts';
-import { isOpen } from '../../model/inputs.ts';
+import { isOpen, titleOf } from '../../model/inputs.ts';
 import { joinSentences, type Text } from '../content.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { listSteps } from '../steps/index.ts';
@@ -198,7 +198,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   ]);
   const listAll = once(() => listAssumptions(stated, fixed, design, true));
   return {
-    name: stated.profile.name,
+    name: titleOf(stated.profile),
     workload: describeWorkload(stated),
     parts: parts.toSorted((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic)),
     plan: fixed,

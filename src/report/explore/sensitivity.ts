@@ -1,5 +1,5 @@
 import type { SensitivityDocument } from '../../documents/sweep.ts';
-import { joinWords } from '../../model/inputs.ts';
+import { joinWords, titleOf } from '../../model/inputs.ts';
 import type { FigureSensitivity, Influence, Sensitivity } from '../../model/explore.ts';
 import { printPercent, printQuantity } from '../../units/index.ts';
 import {
@@ -148,7 +148,7 @@ function summarize(plan: Plan, { figures, samples }: Sensitivity): readonly Bloc
 }
 
 export const sensitivityTitle = ({ profile }: Sensitivity): string =>
-  `${profile.name ?? 'Deduplication plan'}: sensitivity to uncertain inputs`;
+  `${titleOf(profile) ?? 'Deduplication plan'}: sensitivity to uncertain inputs`;
 
 const columns: readonly TableColumn[] = [
   { head: 'input', align: 'left' },

@@ -168,8 +168,8 @@ const omitExcerpts = ({ excerpts: _excerpts, items: _items, hides, ...input }: R
 
 /** The data from which the page's script replans: the profile, and how its input ranges were sampled. */
 function buildEmbeddedData({ profile, uncertainty }: Plan): Readonly<Record<string, unknown>> {
-  const { name, description, priceFile, ignoredQueues } = profile;
+  const { name, title, description, priceFile, ignoredQueues } = profile;
   const inputs = [...profile.inputs.values()].map(omitExcerpts);
   const sampling = uncertainty && { samples: uncertainty.samples, seed: uncertainty.seed };
-  return { name, description, inputs, hasOneWindow: hasOneWindow(profile), ignoredQueues, priceFile, sampling };
+  return { name, title, description, inputs, hasOneWindow: hasOneWindow(profile), ignoredQueues, priceFile, sampling };
 }

@@ -1,6 +1,6 @@
 import { Document, isScalar, isSeq } from 'yaml';
 import { intervalInput, type Plan } from '../../model/index.ts';
-import { isExplicit, listMeanings, type Profile, type ResolvedInput, spellClearly } from '../../model/inputs.ts';
+import { isExplicit, listMeanings, type Profile, type ResolvedInput, spellClearly, titleOf } from '../../model/inputs.ts';
 import { avoidSavedName } from '../../profile/saved-provider-key.ts';
 import { inputUnit } from '../template.ts';
 import { printExact } from '../../units/index.ts';
@@ -18,8 +18,8 @@ export interface Download {
 }
 
 /** The name of the downloaded profile, without its extension. A shell needs no quotes for it. */
-export const nameDownload = ({ name }: Profile): string =>
-  name?.replaceAll(/[^\w-]+/g, '-').replaceAll(/^-+|-+$/g, '') || 'service';
+export const nameDownload = (profile: Profile): string =>
+  titleOf(profile)?.replaceAll(/[^\w-]+/g, '-').replaceAll(/^-+|-+$/g, '') || 'service';
 
 /**
  * The files that the interactive HTML report offers for download: the profile in YAML, and its price file if it has

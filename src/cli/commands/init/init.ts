@@ -3,13 +3,15 @@ import { resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { quoteForShell } from '../../../errors/shell-word.ts';
 import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
+import { readChain } from '../../../profile/layers.ts';
 import { command } from '../../command.ts';
-import { profileSources } from '../../../files/profile-files.ts';
+import { profileSources, referToFile } from '../../../files/profile-files.ts';
 import { writeFirstProfile } from './first-profile.ts';
 import { renderWithoutRate } from './missing-rate.ts';
 import { forceFlag, profileFlags } from '../../flags.ts';
-import { readLayout, openOutput } from '../../output/output.ts';
+import { readLayout, openOutput, resolveLinks } from '../../output/output.ts';
 import { defaultProfileFile } from '../../profile/profile-arguments.ts';
+import { Configuration, requestSettings } from '../../profile/settings-files.ts';
 import { exitCodes } from '../../verdict.ts';
 import { plan } from '../plan.ts';
 
@@ -31,13 +33,18 @@ export const init = command({
     // Imported on demand, because loading the prompt library takes longer than computing a plan.
     const { interview } = await import('./interview.ts');
     const sources = profileSources(io.cwd, io.filesRead);
-    const answers = await interview(conversation, preset, sources);
+    const start = preset === undefined ? {} : { preset };
+    const settings = requestSettings(await new Configuration({}, io, sources).selectVariant(start));
+    const [base] = readChain(start, sources).bases;
+    output.check();
+    const answers = await interview(conversation, { ...start, ...settings }, sources);
     if (answers === 'cancelled') {
       io.stderr.write('\nCancelled; no profile was written.\n');
       return exitCodes.cancelled;
     }
     const name = file.replace(/^.*\//, '').replace(/\.ya?ml$/i, '');
-    const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, preset, answers);
+    const link = base?.preset === false ? referToFile(base.name, resolveLinks(resolve(io.cwd, file)), io.cwd) : preset;
+    const text = writeFirstProfile(name === 'dedup-planner' || name === '-' ? 'service' : name, link, answers);
     output.write(text);
     const { isStandardOutput } = output;
     const planCommand = `dedup-planner plan ${isStandardOutput ? 'FILE' : quoteForShell(file)}`;
@@ -48,7 +55,7 @@ export const init = command({
     // If the profile went to standard output, print the plan to standard error, so that the output stays valid YAML.
     const planIo = isStandardOutput ? { ...io, stdin: Readable.from([Buffer.from(text)]), stdout: io.stderr } : io;
     if (hasRate) return plan.run({ PROFILE: file }, planIo);
-    const profile = loadProfile({ profile: { name: file, text } }, sources);
+    const profile = loadProfile({ profile: { name: file, text }, ...settings }, sources);
     planIo.stdout.write(renderWithoutRate(profile, planCommand, readLayout({}, planIo, openOutput(undefined, planIo))));
     return exitCodes.fine;
   },

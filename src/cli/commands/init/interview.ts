@@ -1,7 +1,8 @@
 import { input, search, select } from '@inquirer/prompts';
-import { InputError, loadProfile, type ProfileSources } from '../../../profile/index.ts';
+import { InputError, loadProfile, type ProfileRequest, type ProfileSources } from '../../../profile/index.ts';
 import { listMeanings, type Profile, type Role, simplifyName } from '../../../model/inputs.ts';
 import type { PromptStreams } from '../../io.ts';
+import { isInherited } from './first-profile.ts';
 import { PacedInput } from './paced-input.ts';
 import { type Choices, type Question, questions, unanswered } from './questions.ts';
 import { findQuestion, listSystemsNamed } from '../../../profile/system-names.ts';
@@ -18,12 +19,12 @@ export interface Answers {
 /** Asks the questions of `init`. The values of the preset are offered as default answers. */
 export async function interview(
   { input: terminal, output }: PromptStreams,
-  preset: string | undefined,
+  start: ProfileRequest,
   sources: ProfileSources,
 ): Promise<Answers | 'cancelled'> {
   const pacedInput = new PacedInput(terminal);
   try {
-    return await askAll({ input: pacedInput, output }, preset, sources);
+    return await askAll({ input: pacedInput, output }, start, sources);
   } catch (error) {
     if (isExit(error)) return 'cancelled';
     throw error;
@@ -37,9 +38,10 @@ const isExit = (error: unknown): error is Error => error instanceof Error && err
 
 async function askAll(
   conversation: PromptStreams,
-  preset: string | undefined,
+  start: ProfileRequest,
   sources: ProfileSources,
 ): Promise<Answers> {
+  const { preset } = start;
   const enteredValues = new Map<string, string>();
   const comments = new Map<string, string>();
   const load = (extraValues: Readonly<Record<string, string>> = {}): Profile => {
@@ -48,7 +50,7 @@ async function askAll(
       path,
       text,
     }));
-    return loadProfile({ flags, ...(preset !== undefined && { preset }) }, sources);
+    return loadProfile({ ...start, flags }, sources);
   };
   let profile = preset === undefined ? undefined : load();
   for (const question of questions) {
@@ -56,7 +58,7 @@ async function askAll(
     if (when?.(profile) === false) continue;
     const previousProfile = profile;
     const current = previousProfile?.inputs.get(path);
-    const presetValue = current?.origin.kind === 'preset' ? current.written : undefined;
+    const presetValue = isInherited(current) ? current?.written : undefined;
     const isNew = (text: string): boolean => text !== unanswered && text !== presetValue;
     const validate = (text: string): true | string =>
       !isNew(text) || validateProfile(() => load(toInputs(text, previousProfile)));

@@ -1,4 +1,5 @@
 import { listDesignsNamed } from '../../../model/index.ts';
+import { titleOf } from '../../../model/inputs.ts';
 import type {
   HeadlineSweep,
   Sweep,
@@ -62,7 +63,7 @@ export function sweepReview(sweep: Sweep | HeadlineSweep): readonly Section[] {
 }
 
 export const sweepTitle = ({ profile, axes }: Sweep): string =>
-  `${profile.name ?? 'Deduplication plan'} by ${axes.map(({ label }) => label).join(' and ')}`;
+  `${titleOf(profile) ?? 'Deduplication plan'} by ${axes.map(({ label }) => label).join(' and ')}`;
 
 const missingValue = '–';
 

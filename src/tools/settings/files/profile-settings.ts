@@ -3,7 +3,7 @@ import { InputError } from '../../../errors/input-error.ts';
 import { displayName } from '../../../files/profile-files.ts';
 import { findRepository, isInRepository, resolveLinks } from '../../../files/repository.ts';
 import { type ProfileRequest, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
-import { isSelector, listFromPaths, readFileChain } from '../../../profile/layers.ts';
+import { isSelector, listFromPaths, looksLikeFile, readChain } from '../../../profile/layers.ts';
 import { locationOf } from '../../../profile/provenance.ts';
 import type { MetadataEntry } from '../../../profile/statements.ts';
 import { isDatabaseUrl } from '../../connections/database-url.ts';
@@ -43,17 +43,17 @@ export class ProfileSettings {
   }
 
   /**
-   * Reads the settings that apply to the broker and store that the user states. `--preset` is ignored for this, because
-   * the systems of a preset are only an example.
+   * Reads the settings that apply to the broker and store that the user states. A built-in `--preset` is ignored for
+   * this, because its systems are only an example.
    */
   async read(
     operands: readonly string[],
-    { preset: _preset, ...request }: ProfileRequest,
+    { preset = '', ...others }: ProfileRequest,
     sources: ProfileSources,
   ): Promise<SettingsSources> {
-    const { profile } = request;
-    const paths = profile ? listFromPaths(readFileChain(profile, sources)) : [];
-    const own = this.#listOperands(paths, profile?.name ?? '');
+    const request = looksLikeFile(preset) ? { ...others, preset } : others;
+    const paths = listFromPaths(readChain(request, sources));
+    const own = this.#listOperands(paths, request.profile?.name ?? '');
     const stated = readStatedInputs(request, sources);
     const broker = findStatedBroker(stated);
     const store = (stated.get('inbox.store') ?? stated.get('effect.system'))?.written;
