@@ -20,6 +20,7 @@ import {
 import { isFromPreset, isStated, isUserEntered, joinWords, namePartition, quantity } from '../../model/inputs.ts';
 import { printEstimate, SECONDS } from '../../units/index.ts';
 import { type Cell, plainText, type Table, type TableColumn } from '../content.ts';
+import { labelReviewed } from '../design-owner.ts';
 import { listHeadlineColumns, printExpense } from '../headline.ts';
 import { listRowDetails } from '../sections/row-details.ts';
 import { boundsMerge } from '../steps/handler.ts';
@@ -52,10 +53,10 @@ export function findTypedRow(stated: Plan, { rows, toBuild }: DesignComparison):
 /**
  * The prefix of a row's label. It marks the design to build, the user's own, and rows that differ in having the fixes.
  */
-function introduce(row: ComparedDesign, { rows, toBuild }: DesignComparison): string {
+function introduce(row: ComparedDesign, stated: Plan, { rows, toBuild }: DesignComparison): string {
   const isOwnFixed = rows.some(({ isOwn, isFixed }) => isOwn && !isFixed);
   if (row === toBuild) return arrow;
-  if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : 'yours: ';
+  if (row.isOwn) return isOwnFixed && row.isFixed ? 'fixed: ' : labelReviewed(stated);
   if ((row.isFixed === toBuild?.isFixed || isOwnFixed) && !row.isFilter) return '';
   // "as stated" is only for a window or filter that the user gave. Whatever the planner chose is labelled "as is".
   const { profile } = row.plan;
@@ -64,7 +65,7 @@ function introduce(row: ComparedDesign, { rows, toBuild }: DesignComparison): st
 }
 
 function writeLabel(row: ComparedDesign, stated: Plan, comparison: DesignComparison): Cell {
-  const prefix = introduce(row, comparison);
+  const prefix = introduce(row, stated, comparison);
   const name = `${row.interval === SECONDS.hour && !row.isFilter ? 'hourly ' : ''}${labelRow(row)}`;
   // A table that is never cleaned keeps growing, so the label says that its size is the one after a year.
   const lacksTtl = row.design.parts.includes('ttl') && storeOf(row.plan.profile).medium === 'disk';

@@ -22,6 +22,7 @@ import {
 } from '../../model/index.ts';
 import { isOpen, titleOf } from '../../model/inputs.ts';
 import { joinSentences, type Text } from '../content.ts';
+import { nameReviewed } from '../design-owner.ts';
 import { awaitsLibrary, describeLibrary } from '../sections/library.ts';
 import { listSteps } from '../steps/index.ts';
 import { omitUndefined } from '../template.ts';
@@ -146,7 +147,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   const [isProducer, outbox] = [publishesOnly(fixed.profile), describeOutbox(stated, fixed)];
   const isSelected = key === fixed.selected.key;
   // Price and growth are those of the user's design, even if another one is to be built.
-  const owner = toFacts('summary', isSelected ? undefined : 'For your design:');
+  const owner = toFacts('summary', isSelected ? undefined : `For ${nameReviewed(stated)}:`);
   const readRam = (plan: Plan): number | undefined => readHeadline(plan).ram?.value;
   const showsStatedRam = isSelected && !isSmall && readRam(stated) === readRam(fixed);
   const shownSizes = (table?.rows.map(({ figures }) => figures) ?? [readHeadline(fixed)]).map(

@@ -18,6 +18,7 @@ import {
 } from '../../model/index.ts';
 import { findOwningLibrary, lowerFirst, sentenceCase } from '../../model/inputs.ts';
 import type { Text } from '../content.ts';
+import { nameReviewed } from '../design-owner.ts';
 import { joinSentences } from '../content.ts';
 import { awaitsLibrary } from '../sections/library.ts';
 import { findProblem } from '../sections/problem.ts';
@@ -31,7 +32,8 @@ import { describeUnknownRetention, type WindowReason } from './window-reason.ts'
 function describeReview(stated: Plan, fixed: Plan, review: DesignReview): string | undefined {
   // If the fix switches to another design, the reviewed design is no longer the user's, so say nothing about it.
   if (switchesDesign(stated, fixed.selected)) return undefined;
-  const yours = `${stated.corrected === undefined ? 'Your' : 'With the fix, your'} design (${fixed.selected.name})`;
+  const subject = nameReviewed(stated);
+  const yours = `${stated.corrected === undefined ? sentenceCase(subject) : `With the fix, ${subject}`} (${fixed.selected.name})`;
   const condition = describeTableConditions(fixed.profile, designOf(fixed.selected));
   if (review.verdict === 'recommended')
     return `${yours} is the recommended one.${condition === undefined ? '' : ` It is correct ${condition}.`}`;

@@ -1,5 +1,7 @@
 import { type DesignVerdict, keepsOwnDesign, nameWithParts, type Plan, planCorrected } from '../../model/index.ts';
+import { sentenceCase } from '../../model/inputs.ts';
 import { omitUndefined } from '../template.ts';
+import { nameReviewed } from '../design-owner.ts';
 
 /** A design that the diagrams describe. */
 export interface Subject {
@@ -24,7 +26,7 @@ export const labelRecommendation = ({ recommendation }: Plan): string =>
 function findAdvised(stated: Plan, plan: Plan): Subject | undefined {
   if (keepsOwnDesign(stated)) {
     const verdict = plan === stated ? undefined : findReviewed(plan);
-    return verdict && { title: `Your design, with the fix: ${verdict.name}`, verdict, plan };
+    return verdict && { title: `${sentenceCase(nameReviewed(stated))}, with the fix: ${verdict.name}`, verdict, plan };
   }
   const verdict = findRecommended(plan);
   const label = plan === stated ? labelRecommendation(plan) : 'Recommended, with the fix';
@@ -37,7 +39,7 @@ export function listSubjects(stated: Plan): readonly Subject[] {
   const isFixed = plan !== stated && stated.review !== undefined && stated.selected.key === stated.recommendation.key;
   const reviewed = isFixed ? findRecommended(stated) : findReviewed(stated);
   return omitUndefined([
-    reviewed && { title: `Your design: ${reviewed.name}`, verdict: reviewed, plan: stated },
+    reviewed && { title: `${sentenceCase(nameReviewed(stated))}: ${reviewed.name}`, verdict: reviewed, plan: stated },
     findAdvised(stated, plan),
   ]);
 }

@@ -10,6 +10,7 @@ import {
 } from '../../model/index.ts';
 import { findOwningLibrary, sentenceCase } from '../../model/inputs.ts';
 import type { FullAnswer } from '../answer/index.ts';
+import { nameReviewed } from '../design-owner.ts';
 import { describeInterruption } from '../answer/interruption.ts';
 import { isTrivialBound, plainText, type Text } from '../content.ts';
 import { labelRecommendation } from '../diagram/subjects.ts';
@@ -81,7 +82,7 @@ export function renderKeyFigures(stated: Plan, { plan, key }: FullAnswer): Html 
     ? `Built into ${library.name}`
     : key === plan.recommendation.key
       ? labelRecommendation(plan)
-      : 'Your design';
+      : sentenceCase(nameReviewed(stated));
   const unsized =
     headline.size === undefined && !plan.profile.inputs.has('workload.throughput')
       ? askFor('workload.throughput')

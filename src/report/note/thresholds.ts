@@ -15,6 +15,7 @@ import {
 import { lowerFirst, quantity, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate, printSignificant } from '../../units/index.ts';
 import { joinSentences, plainText, type Text } from '../content.ts';
+import { nameReviewed } from '../design-owner.ts';
 import { printHeadline } from '../headline.ts';
 import { labelInput } from '../html/input-words.ts';
 import { inputText, omitUndefined, templateText } from '../template.ts';
@@ -61,7 +62,7 @@ function describeTenfold(today: Plan, rate: number): Text {
       !today.findings.some((each) => each.rule === rule && each.level === level),
   );
   const consumers = publishesOnly(today.profile) ? '' : ', with consumers to match';
-  const subject = grown.selected.key === grown.recommendation.key ? 'It' : `Your design (${design})`;
+  const subject = grown.selected.key === grown.recommendation.key ? 'It' : `${sentenceCase(nameReviewed(today))} (${design})`;
   const amounts = [
     size && print(size),
     describeRowSize(today, grown),

@@ -11,6 +11,7 @@ import {
 } from '../../model/index.ts';
 import { printCount, printEstimate, type Unit } from '../../units/index.ts';
 import type { Amount, Cell, Section, Table, TableColumn, Text } from '../content.ts';
+import { labelReviewed } from '../design-owner.ts';
 import { listOf, paragraph, omitUndefined, sectionOf, toItem } from '../template.ts';
 import { printCost } from './cost.ts';
 import {
@@ -103,7 +104,7 @@ export function loadSection(plan: Plan): Section | undefined {
     plan.cost === undefined ? 'Add --cost aws for prices.' : undefined,
   ]);
   const rows = designs.map((each): [Cell, Resources] => [
-    `${each.selected && plan.review?.rejection ? 'yours: ' : ''}${labelResources(plan, each)}`,
+    `${each.selected && plan.review?.rejection ? labelReviewed(plan) : ''}${labelResources(plan, each)}`,
     each,
   ]);
   return {

@@ -17,6 +17,7 @@ import {
 import { joinWords, sentenceCase } from '../../model/inputs.ts';
 import { printEstimate } from '../../units/index.ts';
 import { listGains, nameInProse } from '../answer/why.ts';
+import { nameReviewed } from '../design-owner.ts';
 import { describeInapplicable, findObstacle, listRejected } from './inapplicable.ts';
 import { listOtherLimits, listUnmet } from './limits.ts';
 import { type ListItem, plainText, type Section, type Text } from '../content.ts';
@@ -40,7 +41,7 @@ export function reasonsSection(plan: Plan): Section | undefined {
   const chosen = plan.decisions
     // The summary already gives the reason for the shards of the recommended design.
     .filter(({ kind, input }) => kind === 'chosen' && (isOwn || input !== 'provision.shards'))
-    .map(({ text, reason }) => `${isOwn ? 'For your design: ' : ''}${text} ${reason}`);
+    .map(({ text, reason }) => `${isOwn ? `For ${nameReviewed(plan)}: ` : ''}${text} ${reason}`);
   // "Alternatives" follows this section, and gives the reason against each other design that could be built.
   const rejections = listBuildable(plan).flatMap(({ rejected }) => rejected ?? []);
   const own = plan.recommendation.reasons.filter((reason) => !rejections.some((text) => reason.endsWith(text)));
@@ -123,7 +124,7 @@ export function conditionsSection(plan: Plan, key: string, quoted: readonly stri
     ({ kind, state, text, limit }) => kind === 'condition' && state === 'open' && text !== `${limit}.`,
   );
   const isRecommended = key === plan.recommendation.key;
-  return sectionOf(isRecommended ? 'Conditions' : 'Conditions of your design', [
+  return sectionOf(isRecommended ? 'Conditions' : `Conditions of ${nameReviewed(plan)}`, [
     ...listOf(
       'Not met',
       listUnmet(plan, key).map((text) => ({ mark: '✗', text })),
