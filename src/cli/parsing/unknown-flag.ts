@@ -21,6 +21,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   force: ['overwrite', 'yes'],
   'fail-on': ['strict'],
   cost: ['price', 'pricing'],
+  'such-that': ['budget'],
   for: ['dialect', 'engine'],
 };
 
