@@ -1,6 +1,23 @@
 import * as v from 'valibot';
 import { described, type DocumentOf, documentSchema, flag, level, systemDedupWindow, text, texts } from './document.ts';
 
+/** The JSON output of the `presets` command. */
+export const presetsSchema = documentSchema(
+  'presets/v1',
+  { title: 'Presets', description: 'The built-in presets, the profiles in a directory, or the requested preset.' },
+  {
+    presets: v.array(
+      v.object({
+        name: described(text, 'What --preset takes: the name of a built-in preset, or the path of a file.'),
+        description: v.exactOptional(text),
+        text: v.exactOptional(described(text, 'The YAML of a single requested preset.')),
+      }),
+    ),
+  },
+);
+
+export type PresetsDocument = DocumentOf<typeof presetsSchema>;
+
 /** The JSON output of the `rules` command. */
 export const rulesSchema = documentSchema(
   'rules/v1',

@@ -5,6 +5,7 @@ export {
   isProfile,
   loadProfile,
   type ProfileRequest,
+  readProfileLabel,
   readProfileName,
   readStatedInputs,
   type SettingsValue,

@@ -272,12 +272,14 @@ export function isProfile(text: ProfileText): boolean {
   return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
 }
 
-/** Reads the `name` key of a profile, even if the rest of the profile is invalid. */
-export function readProfileName({ name, text }: ProfileText): string | undefined {
+/** Reads the `name` or `description` of a profile, even if the rest of the profile is invalid. */
+export function readProfileLabel({ name, text }: ProfileText, key: 'name' | 'description'): string | undefined {
   const faults = new FaultList();
   const tree = readYaml(text, fileProvenance(name), faults);
-  return tree && readStatements(tree, '', fileProvenance(name), faults).metadata.get('name')?.[0]?.text;
+  return tree && readStatements(tree, '', fileProvenance(name), faults).metadata.get(key)?.[0]?.text;
 }
+
+export const readProfileName = (text: ProfileText): string | undefined => readProfileLabel(text, 'name');
 
 function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): Statements {
   const provenance = flagProvenance(flag, resolveKey(path), setting?.name ?? path);

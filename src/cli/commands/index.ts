@@ -30,7 +30,7 @@ export const commands = {
   presets: {
     line: 'presets [show] [NAME]',
     group: 'Main commands',
-    summary: 'List the built-in profiles, or print one',
+    summary: "List the built-in or a team's presets, or print one",
     load: async () => (await import('./presets.ts')).presets,
   },
   explain: {

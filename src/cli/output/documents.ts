@@ -16,5 +16,6 @@ export const documentSchemas = {
   drill: async () => (await import('../../tools/drill/document.ts')).drillSchema,
   verify: async () => (await import('../../documents/verify.ts')).verifySchema,
   systems: async () => (await import('../../documents/catalogue.ts')).systemsSchema,
+  presets: async () => (await import('../../documents/catalogue.ts')).presetsSchema,
   rules: async () => (await import('../../documents/catalogue.ts')).rulesSchema,
 } as const satisfies Record<string, () => Promise<GenericSchema>>;

@@ -1,4 +1,5 @@
 import type { DrillDocument } from '../../tools/drill/document.ts';
+import type { PresetsDocument } from '../../documents/catalogue.ts';
 import type { Verification } from '../../documents/verify.ts';
 import type { ObserveDocument } from '../../tools/observe/document.ts';
 import type { SettingsDocument } from '../../tools/settings/document.ts';
@@ -46,6 +47,7 @@ export interface Documents {
   readonly verify: Verification;
   readonly observe: ObserveDocument;
   readonly settings: SettingsDocument;
+  readonly presets: PresetsDocument['presets'];
   readonly systems: System | readonly System[];
   readonly rules: RuleDescription | readonly RuleDescription[];
 }
@@ -97,6 +99,7 @@ export const formats: Readonly<Record<string, Format>> = {
       verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.text,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.text,
       settings: async () => (await import('../../tools/settings/report.ts')).renderSettingsText,
+      presets: async () => (await import('../../report/reference/catalogue.ts')).renderPresetsText,
       systems: async () => (await import('../../report/reference/catalogue.ts')).renderSystemsText,
       rules: async () => (await import('../../report/reference/catalogue.ts')).renderRulesText,
     },
@@ -120,6 +123,7 @@ export const formats: Readonly<Record<string, Format>> = {
       verify: async () => (await import('../../report/reference/verification.ts')).verificationFormats.json,
       observe: async () => (await import('../../tools/observe/report/index.ts')).observeFormats.json,
       settings: async () => (await import('../../report/json.ts')).printJson,
+      presets: async () => (await import('../../report/reference/catalogue.ts')).renderPresetsJson,
       systems: async () => (await import('../../report/reference/catalogue.ts')).renderSystemsJson,
       rules: async () => (await import('../../report/reference/catalogue.ts')).renderRulesJson,
     },

@@ -1,4 +1,4 @@
-import type { RulesDocument, SystemsDocument } from '../../documents/catalogue.ts';
+import type { PresetsDocument, RulesDocument, SystemsDocument } from '../../documents/catalogue.ts';
 import { allDesigns, nameChoice, type RuleDescription } from '../../model/index.ts';
 import { describeEvidence, type HopCoverage, systemNames, printChoice, printCondition } from '../../model/inputs.ts';
 import type { SettingDefault } from '../../systems/setting.ts';
@@ -9,13 +9,14 @@ import { renderSection } from '../text/blocks.ts';
 import { type Layout, toSingleLine, type ReportLayout } from '../text/wrap.ts';
 import { printJson } from '../json.ts';
 
-export function renderPresets(
-  presets: readonly (readonly [name: string, description: string])[],
-  layout: Layout,
-): string {
-  const rows = presets.map(([name, description]): Cell[] => [{ code: name }, description]);
-  return printSections([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout);
+/** Renders a table of presets, or the YAML of a single requested one. */
+export function renderPresetsText(presets: PresetsDocument['presets'], layout: Layout): string {
+  const rows = presets.map(({ name, description = '' }): Cell[] => [{ code: name }, description]);
+  return presets[0]?.text ?? printSections([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout);
 }
+
+export const renderPresetsJson = (presets: PresetsDocument['presets'], { version }: ReportLayout): string =>
+  printJson({ schema: 'dedup-planner/presets/v1', version, presets } satisfies PresetsDocument);
 
 export const renderRulesText = (subject: RuleDescription | readonly RuleDescription[], layout: Layout): string =>
   'id' in subject ? renderRule(subject, layout) : renderRules(subject, layout);
