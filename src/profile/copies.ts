@@ -1,7 +1,7 @@
 import { plan, type Plan, planBriefly } from '../model/index.ts';
 import { type Profile, withValues } from '../model/inputs.ts';
 import { detachPreset } from './embedded-presets.ts';
-import { InputError, loadProfile, type ProfileSources, type ProfileText } from './index.ts';
+import { InputError, loadProfile, type ProfileRequest, type ProfileSources } from './index.ts';
 import { nameKey } from './input-names.ts';
 import { type Difference, listDifferences, type Pin } from './pins.ts';
 
@@ -10,9 +10,9 @@ import { type Difference, listDifferences, type Pin } from './pins.ts';
  * Comparing the inputs would not be enough: the model treats a value differently if it comes from a flag, a file or a
  * preset.
  */
-function compareCopy(original: Plan, profile: ProfileText, sources: ProfileSources): readonly Difference[] {
+function compareCopy(original: Plan, request: ProfileRequest, sources: ProfileSources): readonly Difference[] {
   try {
-    return listDifferences(original, planBriefly(loadProfile({ profile }, sources)));
+    return listDifferences(original, planBriefly(loadProfile(request, sources)));
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return error.faults.map(({ message }) => ({ text: `is rejected (${message})` }));
@@ -68,7 +68,7 @@ export interface Copy extends RepairedProfile {
 export function copyProfile(
   stated: Profile,
   listWanted: (planned: Plan) => readonly Pin[],
-  print: (profile: Profile, pins: readonly Pin[]) => ProfileText,
+  print: (profile: Profile, pins: readonly Pin[]) => ProfileRequest,
   sources: ProfileSources,
 ): Copy {
   const original = plan(stated, { details: false, unused: false, trials: false });

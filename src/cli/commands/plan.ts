@@ -17,7 +17,7 @@ import {
 } from '../flags.ts';
 import { printIgnored } from '../parsing/modes.ts';
 import { readSampling } from '../parsing/whole-numbers.ts';
-import { loadProfileFromArguments } from '../profile/profile-arguments.ts';
+import { loadWithRequest } from '../profile/profile-arguments.ts';
 import { reportOrSave, savesOnlyProfile } from '../output/plan-outputs.ts';
 import { decidePlanVerdict } from '../gate/plan-verdict.ts';
 
@@ -102,7 +102,7 @@ export const plan = command({
         document: 'plan',
         read: async (formats) => {
           const sampling = readSampling(args);
-          const profile = await loadProfileFromArguments(args, io, { printsIgnored: args.output === undefined });
+          const { profile, request } = await loadWithRequest(args, io, { printsIgnored: args.output === undefined });
           const checkBudgets = hasBudgets(args, profile)
             ? await (await import('../gate/budgets.ts')).prepareBudgetCheck(args, io, profile)
             : undefined;
@@ -110,7 +110,7 @@ export const plan = command({
             if (args[name] !== undefined && drawsOf(profile).length === 0)
               io.stderr.write(`${printIgnored(`--${name}`, 'needs an input that is a range')}\n`);
           }
-          return { profile, sampling, checkBudgets, formats };
+          return { profile, request, sampling, checkBudgets, formats };
         },
         compute: ({ profile, sampling, checkBudgets, formats }) => {
           const { full = false } = args;

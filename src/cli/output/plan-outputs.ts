@@ -1,5 +1,5 @@
-import type { Profile } from '../../model/inputs.ts';
 import type { Io } from '../io.ts';
+import type { LoadedProfile } from '../profile/profile-arguments.ts';
 import { printVerdict, runReport, type ReportSteps } from '../report-steps.ts';
 import type { ExitCode } from '../verdict.ts';
 import { hasFormatPrefix } from './formats.ts';
@@ -19,7 +19,7 @@ export function savesOnlyProfile({ output = [], format }: Pick<SaveArguments, 'o
  * Runs `plan` and writes its outputs. A single `--output` replaces standard output. With several, the report still goes
  * to standard output as well. An output that is a YAML file receives the profile instead of a report.
  */
-export async function reportOrSave<Input extends { readonly profile: Profile }>(
+export async function reportOrSave<Input extends LoadedProfile>(
   steps: PlanSteps<Input>,
   args: SaveArguments,
   io: Io,
@@ -39,7 +39,7 @@ export async function reportOrSave<Input extends { readonly profile: Profile }>(
 }
 
 /** Extends `steps` to save the profile to each of `files`. The files are checked before the plan is computed. */
-async function addProfileSaving<Input extends { readonly profile: Profile }>(
+async function addProfileSaving<Input extends LoadedProfile>(
   steps: PlanSteps<Input>,
   files: readonly string[],
   args: SaveArguments,
@@ -54,7 +54,7 @@ async function addProfileSaving<Input extends { readonly profile: Profile }>(
       return steps.compute(input);
     },
     verdict: async (document, input) => {
-      const lines = outputs.flatMap(({ write }) => write(input.profile));
+      const lines = outputs.flatMap(({ write }) => write(input));
       const { code, messages = [] } = await steps.verdict(document, input);
       return { code, messages: [...lines, ...messages] };
     },

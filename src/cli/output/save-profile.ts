@@ -1,17 +1,20 @@
 // Saves the inputs of a `plan` run as a profile. Values that the planner chose, such as the design, are pinned: written
 // to the file as stated values, so that a later release cannot choose differently.
-import { existsSync, realpathSync } from 'node:fs';
-import { dirname, relative, resolve, sep } from 'node:path';
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { quoteForShell } from '../../errors/shell-word.ts';
-import { profileSources, readProfile } from '../../files/profile-files.ts';
+import { profileSources, readProfile, referToFile } from '../../files/profile-files.ts';
 import { extractBudgetStatements } from '../../gate/index.ts';
-import type { Profile } from '../../model/inputs.ts';
+import { listBudgets } from '../../profile/budgets.ts';
 import { copyProfile } from '../../profile/copies.ts';
 import { InputError } from '../../profile/index.ts';
 import { listPins } from '../../profile/pins.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Io } from '../io.ts';
+import type { LoadedProfile } from '../profile/profile-arguments.ts';
+import type { SettingsArguments } from '../profile/settings-files.ts';
 import type { ReportArguments } from '../report-steps.ts';
+import { findInheritance } from './inheritance.ts';
 import { openOutput, resolveLinks } from './output.ts';
 import { type Draft, printDraft } from './profile-draft.ts';
 import { nameKey } from '../../profile/input-names.ts';
@@ -21,14 +24,15 @@ const runFlags = ['baseline', 'fail-on', 'samples', 'seed'] as const;
 
 export type SaveArguments = ReportArguments &
   BudgetArguments &
+  SettingsArguments &
   Partial<Record<(typeof runFlags)[number], string | undefined>>;
 
 /** A profile that `plan` writes with its reports, or in their place. */
-interface ProfileOutput {
+export interface ProfileOutput {
   /** Throws if the file must not be written. */
   readonly check: () => void;
   /** Returns the lines that tell what was saved. */
-  readonly write: (profile: Profile) => readonly string[];
+  readonly write: (loaded: LoadedProfile) => readonly string[];
 }
 
 export function openProfile(file: string, args: SaveArguments, io: Io): ProfileOutput {
@@ -42,11 +46,11 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
         { place: `--output ${file}`, message: 'already exists', expected: 'another name, or --force' },
       ]);
   };
-  const write = (profile: Profile): readonly string[] => {
+  const write = (loaded: LoadedProfile): readonly string[] => {
     check();
-    // Resolve symbolic links, because the path of the price file is read relative to the profile's real directory.
+    // Resolve symbolic links, because the paths in a profile are read relative to the profile's real directory.
     const name = resolveLinks(path);
-    const { draft, notes } = pinChoices(startDraft(profile, name, args, io), name, io);
+    const { draft, notes } = pinChoices(startDraft(loaded, name, args, io), name, io);
     output.write(printDraft(draft, notes));
     const pinned = draft.pins.map((pin) => `${nameKey(pin.path)}: ${pin.value}`);
     const unsaved = runFlags.filter((flag) => args[flag] !== undefined).map((flag) => `--${flag}`);
@@ -54,7 +58,10 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
       `Wrote the profile ${file}.`,
       ...(pinned.length > 0 ? [`Pinned ${pinned.join(', ')}.`] : []),
       ...notes,
-      ...([...profile.inputs.values()].some(({ origin }) => origin.kind === 'setting')
+      ...(draft.inheritance?.dropsBudgets === true && draft.budgets.length > 0
+        ? ['Warning: the inherited budgets apply again. To drop them, also extend a file that has only `budgets: []`.']
+        : []),
+      ...([...loaded.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting' && draft.inheritance?.includes(origin) !== true)
         ? ['Values from configuration files were copied. To follow later edits, replace them with the key from.']
         : []),
       ...(unsaved.length > 0 ? [`Not saved, because a profile has no such key: ${unsaved.join(', ')}.`] : []),
@@ -64,16 +71,21 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
   return { check, write };
 }
 
-function startDraft(profile: Profile, name: string, { budget = [], budgets }: BudgetArguments, { cwd }: Io): Draft {
-  const prices = profile.priceFile && relative(dirname(name), resolve(realpathSync(cwd), profile.priceFile.name));
+function startDraft(loaded: LoadedProfile, name: string, args: SaveArguments, { cwd }: Io): Draft {
+  const [{ profile }, { budget = [], budgets }] = [loaded, args];
+  const inheritance = findInheritance(loaded, args, name, cwd, profileSources(cwd));
   return {
     profile,
     pins: [],
-    prices: prices?.replaceAll(sep, '/'),
+    prices: profile.priceFile && referToFile(profile.priceFile.name, name, cwd),
     budgets: [
       ...budget.map((expression) => ({ expression })),
       ...(budgets === undefined ? [] : extractBudgetStatements(readProfile(budgets, cwd))),
+      ...listBudgets(profile.inputs.get('budgets'))
+        .filter(({ source }) => inheritance?.includes(source.origin) !== true)
+        .map(({ record }) => record),
     ],
+    inheritance,
   };
 }
 
@@ -81,7 +93,10 @@ function pinChoices(start: Draft, name: string, { cwd }: Io): { draft: Draft; no
   const { profile, pins, notes, differences } = copyProfile(
     start.profile,
     listPins,
-    (copied, pinned) => ({ name, text: printDraft({ ...start, profile: copied, pins: pinned }) }),
+    (copied, pinned) => ({
+      profile: { name, text: printDraft({ ...start, profile: copied, pins: pinned }) },
+      ...start.inheritance?.configuration,
+    }),
     profileSources(cwd),
   );
   const warnings = differences.map(({ text }) => `Warning: planning this profile ${text}.`);

@@ -45,11 +45,20 @@ interface LoadOptions {
  * Loads the profile that the arguments describe. The precedence, highest first, is: flags, the profile file, the
  * file of `--preset`, the configuration files of `--from`, a built-in preset, defaults.
  */
-export async function loadProfileFromArguments(
+export const loadProfileFromArguments = async (args: ProfileArguments, io: Io, options?: LoadOptions): Promise<Profile> =>
+  (await loadWithRequest(args, io, options)).profile;
+
+/** A profile and what it was loaded from, which a command needs to save it. */
+export interface LoadedProfile {
+  readonly profile: Profile;
+  readonly request: ProfileRequest;
+}
+
+export async function loadWithRequest(
   args: ProfileArguments,
   io: Io,
   { flags = [], values, printsIgnored = false }: LoadOptions = {},
-): Promise<Profile> {
+): Promise<LoadedProfile> {
   const { preset, from } = args;
   const file = args.PROFILE ?? (preset === undefined ? findDefaultProfile(io) : undefined);
   const text = file === undefined ? undefined : await readProfileText(file, io);
@@ -85,7 +94,7 @@ export async function loadProfileFromArguments(
     rejectConflicts(settings, profile);
     noteUnusedStoreSettings(settings, profile, io);
   }
-  return profile;
+  return { profile, request: resolvedRequest };
 }
 
 /** The profile file that is read if the arguments name no profile or preset. */

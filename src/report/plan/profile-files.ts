@@ -52,15 +52,17 @@ export function printCopy(
     name: 'service.yaml',
     text: print(createDocument(profile, [...listStatedLines(profile, prices), ...listPinnedLines(pins)])),
   });
-  const copy = copyProfile(stated, listLayout, printText, {
+  const copy = copyProfile(stated, listLayout, (profile, pins) => ({ profile: printText(profile, pins) }), {
     ...presetSources,
     ...(priceFile && { file: () => priceFile }),
   });
   return { ...copy, text: printText(copy.profile, copy.pins).text };
 }
 
+export const pinComment = 'chosen by the planner; keep it equal to what you run';
+
 export const listPinnedLines = (pins: readonly Pin[]): readonly ProfileLine[] =>
-  pins.map((pin) => ({ ...pin, comment: 'chosen by the planner; keep it equal to what you run' }));
+  pins.map((pin) => ({ ...pin, comment: pinComment }));
 
 export interface ProfileLine {
   readonly path: string;
@@ -87,9 +89,9 @@ export function listStatedLines(
     });
 }
 
-export function createDocument(profile: Profile, lines: readonly ProfileLine[]): Document {
-  const { name, description } = profile;
-  const document = new Document({ name, description, extends: findExtendedPreset(profile) });
+/** @param heading the keys that precede the inputs */
+export function createDocument(profile: Profile, lines: readonly ProfileLine[], heading: object = { name: profile.name, description: profile.description, extends: findExtendedPreset(profile) }): Document {
+  const document = new Document(heading);
   // With these, `design: at-least-once` could be read as the design that 0.4.0 saved under that name.
   const mayMeanProviderKey =
     profile.inputs.has('effect.idempotencyKeyWindow') && lines.some(({ path }) => path === 'inbox.window');
