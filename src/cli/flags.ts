@@ -170,7 +170,8 @@ export const profileFlags = {
   preset: {
     type: 'string',
     group: 'Profile',
-    describe: "Start from a built-in preset or your team's file, as `extends` does. `dedup-planner presets` lists them.",
+    describe:
+      "Start from a built-in preset or your team's file, as `extends` does. `dedup-planner presets` lists them.",
     brief: "Start from a built-in profile or a team's file",
     example: 'payments-ledger',
   },

@@ -22,7 +22,10 @@ export interface LocatedBudget {
 export function listBudgets(input: ResolvedInput | undefined): readonly LocatedBudget[] {
   if (input === undefined) return [];
   const { value, items, origin } = input;
-  return listRecords(value).map((record, index) => ({ record, source: items?.[index] ?? { origin, place: 'budgets' } }));
+  return listRecords(value).map((record, index) => ({
+    record,
+    source: items?.[index] ?? { origin, place: 'budgets' },
+  }));
 }
 
 /**
@@ -41,5 +44,6 @@ export function addUpBudgets(layers: readonly Layer[]): Statement | undefined {
   return { ...highest, value, written: JSON.stringify(value), items: budgets.map(({ source }) => source) };
 }
 
-const identify = ({ record: { expression = '', level = 'failure', message, baseline, floor } }: LocatedBudget): string =>
-  JSON.stringify([expression.replaceAll(' ', ''), level, message, baseline, floor]);
+const identify = ({
+  record: { expression = '', level = 'failure', message, baseline, floor },
+}: LocatedBudget): string => JSON.stringify([expression.replaceAll(' ', ''), level, message, baseline, floor]);

@@ -210,7 +210,8 @@ function resolveBase(heading: MetadataEntry, isInPreset: boolean, sources: Profi
   const { text: target, place, position } = heading;
   const preset = findPreset(target, sources);
   if (preset !== undefined) return preset;
-  if (isInPreset || !looksLikeFile(target)) throw new InputError([describeUnknownPreset(heading, sources.presetNames())]);
+  if (isInPreset || !looksLikeFile(target))
+    throw new InputError([describeUnknownPreset(heading, sources.presetNames())]);
   try {
     return { ...sources.file(target, position?.file ?? standardInput), preset: false };
   } catch (error) {
@@ -231,7 +232,8 @@ function describeUnknownPreset(heading: MetadataEntry, names: readonly string[])
     given: heading.text,
     message: `unknown preset "${heading.text}"`,
     expected: `one of ${names.join(', ')}, or a path to a file`,
-    example: heading.place === presetFlag ? `${presetFlag} ${names[0] ?? 'payments-ledger'}` : 'extends: payments-ledger',
+    example:
+      heading.place === presetFlag ? `${presetFlag} ${names[0] ?? 'payments-ledger'}` : 'extends: payments-ledger',
     ...(suggestion !== undefined && { suggestion: `"${suggestion}"` }),
   };
 }

@@ -4,7 +4,8 @@ import type { ValueLocation } from './provenance.ts';
 import type { ShortName } from './short-names.ts';
 
 /** The value of one input as given by one source, such as a flag or a file, with its location. */
-export interface Statement extends ValueLocation, Pick<ResolvedInput, 'excerpts' | 'hides' | 'outranksWindow' | 'items'> {
+export interface Statement
+  extends ValueLocation, Pick<ResolvedInput, 'excerpts' | 'hides' | 'outranksWindow' | 'items'> {
   /** The dotted path of the input, such as `inbox.window`. */
   readonly path: string;
   /** In base units, such as seconds or bytes. */

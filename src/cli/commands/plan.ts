@@ -14,6 +14,7 @@ import {
   reportFlags,
   samplingFlags,
   serviceFlags,
+  setFlag,
 } from '../flags.ts';
 import { printIgnored } from '../parsing/modes.ts';
 import { readSampling } from '../parsing/whole-numbers.ts';
@@ -28,6 +29,13 @@ const outputFlag = {
     'Write to this file instead of standard output. Its extension selects the format, unless you set --format or write FORMAT=FILE, and .yaml saves a profile. Repeatable: several files are written in addition to standard output.',
 } as const;
 
+const writeFlag = {
+  type: 'string',
+  group: 'Output',
+  describe: 'Plan this profile, and add the chosen design and any input flags to it. Its comments are kept.',
+  example: 'service.yaml',
+} as const;
+
 const inputFlags = { ...serviceFlags, ...profileFlags };
 
 /** The flags that control sampling, budgets and output, as opposed to those that describe the service. */
@@ -36,6 +44,7 @@ const planFlags = {
   ...budgetFlags,
   ...reportFlags('plan'),
   output: outputFlag,
+  write: writeFlag,
   ...fullFlag,
   ...gateFlag,
 };
@@ -69,6 +78,11 @@ export const plan = command({
   },
   modes: [
     {
+      name: 'updating a profile with --write',
+      isSelected: ({ write }) => write !== undefined,
+      takes: { ...profilePositional, ...serviceFlags, ...setFlag, ...planFlags },
+    },
+    {
       name: 'saving a profile',
       isSelected: savesOnlyProfile,
       takes: { ...profilePositional, ...inputFlags, ...samplingFlags, ...budgetFlags, ...outputFlags, ...gateFlag },
@@ -86,6 +100,7 @@ export const plan = command({
     ['plan service.yaml --set consumer.movedShare=25%', 'Override a key that has no flag'],
     ['plan service.yaml --retry-rate 0.02%..0.2%', 'Give a range for an uncertain input'],
     ['plan --preset telemetry --output metrics.yaml', 'Save the flags and the design as a profile'],
+    ['plan --write service.yaml', 'Pin the design in an existing profile'],
     ['plan service.yaml --output plan.md', 'Write Markdown for a pull request'],
     ['plan service.yaml -o plan.md -o plan.html', 'Also write an interactive HTML report'],
     ['plan service.yaml --format json --fail-on failure', 'Fail a build on serious findings'],
@@ -96,8 +111,9 @@ export const plan = command({
     'Quantities take units. Rates: 2000/s, 2k msg/s, 1.2M/day. Durations: 5s, 500ms, 1h30m, P7D. Sizes: 120B, 20.7 GB, ' +
     '2.8 GiB. Fractions: 0.05%, 1 in 2000.\n\nPrecedence, highest first: flags, profile, the file of --preset, --from settings, built-in preset, defaults. ' +
     'If flags set one input twice, the last one wins.',
-  run: (args, io) =>
-    reportOrSave(
+  run: (given, io) => {
+    const args = { ...given, PROFILE: given.PROFILE ?? given.write };
+    return reportOrSave(
       {
         document: 'plan',
         read: async (formats) => {
@@ -131,7 +147,8 @@ export const plan = command({
       },
       args,
       io,
-    ),
+    );
+  },
 });
 
 /** Whether there is a budget or a baseline to check. If not, the budget evaluator is not imported, which saves time. */

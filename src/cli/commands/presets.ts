@@ -29,7 +29,10 @@ const catalogue: Catalogue<ProfileText> = {
 export const presets = command({
   positionals: {
     show: { type: 'string', describe: 'Optional before NAME' },
-    NAME: { type: 'string', describe: "The preset to print, or without show, a directory of your team's files to list" },
+    NAME: {
+      type: 'string',
+      describe: "The preset to print, or without show, a directory of your team's files to list",
+    },
   },
   flags: { format: reportFlags('presets').format },
   examples: [
@@ -43,7 +46,8 @@ export const presets = command({
 });
 
 function selectPresets(first: string | undefined, second: string | undefined, io: Io): Presets {
-  if (first !== undefined && second === undefined && namesDirectory(first, io)) return readDirectory(first, io).map(describePreset);
+  if (first !== undefined && second === undefined && namesDirectory(first, io))
+    return readDirectory(first, io).map(describePreset);
   const preset = selectEntry(catalogue, first, second);
   return preset === undefined ? builtIn.map(describePreset) : [{ ...describePreset(preset), text: preset.text }];
 }
@@ -64,7 +68,9 @@ function readDirectory(directory: string, { cwd, stderr }: Io): readonly Profile
     return text === undefined ? [] : { name, text };
   });
   if (files.length > 0) return files;
-  throw new InputError([{ place: directory, message: 'has no profiles', expected: 'a directory with profiles in YAML or JSON' }]);
+  throw new InputError([
+    { place: directory, message: 'has no profiles', expected: 'a directory with profiles in YAML or JSON' },
+  ]);
 }
 
 function tryReadProfile(path: string, cwd: string): string | undefined {

@@ -32,21 +32,29 @@ export async function reportOrSave<Input extends LoadedProfile>(
     rejectSharedFile([...profiles, ...readTargets('plan', output, io).map(({ file }) => file)], io);
     return runReport(await addProfileSaving(steps, profiles, args, io), { ...args, output }, io);
   }
-  if (!savesOnlyProfile(args)) return runReport(steps, { ...args, output: files[0] }, io);
+  if (!savesOnlyProfile(args))
+    return runReport(await addProfileSaving(steps, [], args, io), { ...args, output: files[0] }, io);
   const { read, compute, verdict } = await addProfileSaving(steps, files, args, io);
   const input = await read([]);
   return printVerdict(await verdict(await compute(input), input), io);
 }
 
-/** Extends `steps` to save the profile to each of `files`. The files are checked before the plan is computed. */
+/** Extends `steps` to save the profile to each of `files`, and to update that of `--write`. The files are checked before the plan is computed. */
 async function addProfileSaving<Input extends LoadedProfile>(
   steps: PlanSteps<Input>,
   files: readonly string[],
   args: SaveArguments,
   io: Io,
 ): Promise<PlanSteps<Input>> {
-  const { openProfile } = await import('./save-profile.ts');
-  const outputs = files.map((file) => openProfile(file, args, io));
+  if (files.length === 0 && args.write === undefined) return steps;
+  const [{ openProfile }, { openPinnedProfile }] = await Promise.all([
+    import('./save-profile.ts'),
+    import('./pin-profile.ts'),
+  ]);
+  const outputs = [
+    ...files.map((file) => openProfile(file, args, io)),
+    ...(args.write === undefined ? [] : [openPinnedProfile(args.write, args.PROFILE, io)]),
+  ];
   return {
     ...steps,
     compute: (input) => {

@@ -21,9 +21,14 @@ export interface Draft {
 const heading = 'Written by dedup-planner plan. Inputs that are not set here remain defaults or assumptions.';
 
 /** The profile that the HTML report offers for download, with budgets and comments. */
-export function printDraft({ profile, pins, budgets, prices, inheritance }: Draft, notes: readonly string[] = []): string {
+export function printDraft(
+  { profile, pins, budgets, prices, inheritance }: Draft,
+  notes: readonly string[] = [],
+): string {
   const limits = budgets.map(({ expression, level, message, baseline, floor }) =>
-    (level ?? message ?? baseline ?? floor) === undefined ? expression : { expression, level, message, baseline, floor },
+    (level ?? message ?? baseline ?? floor) === undefined
+      ? expression
+      : { expression, level, message, baseline, floor },
   );
   const isOwn = ({ path }: ProfileLine): boolean => {
     const input = profile.inputs.get(path);

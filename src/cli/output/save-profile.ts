@@ -8,11 +8,10 @@ import { extractBudgetStatements } from '../../gate/index.ts';
 import { listBudgets } from '../../profile/budgets.ts';
 import { copyProfile } from '../../profile/copies.ts';
 import { InputError } from '../../profile/index.ts';
-import { listPins } from '../../profile/pins.ts';
+import { listPins, type Pin } from '../../profile/pins.ts';
 import type { BudgetArguments } from '../gate/budgets.ts';
 import type { Io } from '../io.ts';
-import type { LoadedProfile } from '../profile/profile-arguments.ts';
-import type { SettingsArguments } from '../profile/settings-files.ts';
+import type { LoadedProfile, ProfileArguments } from '../profile/profile-arguments.ts';
 import type { ReportArguments } from '../report-steps.ts';
 import { findInheritance } from './inheritance.ts';
 import { openOutput, resolveLinks } from './output.ts';
@@ -24,7 +23,7 @@ const runFlags = ['baseline', 'fail-on', 'samples', 'seed'] as const;
 
 export type SaveArguments = ReportArguments &
   BudgetArguments &
-  SettingsArguments &
+  ProfileArguments &
   Partial<Record<(typeof runFlags)[number], string | undefined>>;
 
 /** A profile that `plan` writes with its reports, or in their place. */
@@ -52,16 +51,17 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
     const name = resolveLinks(path);
     const { draft, notes } = pinChoices(startDraft(loaded, name, args, io), name, io);
     output.write(printDraft(draft, notes));
-    const pinned = draft.pins.map((pin) => `${nameKey(pin.path)}: ${pin.value}`);
     const unsaved = runFlags.filter((flag) => args[flag] !== undefined).map((flag) => `--${flag}`);
     return [
       `Wrote the profile ${file}.`,
-      ...(pinned.length > 0 ? [`Pinned ${pinned.join(', ')}.`] : []),
+      ...describePins(draft.pins),
       ...notes,
       ...(draft.inheritance?.dropsBudgets === true && draft.budgets.length > 0
         ? ['Warning: the inherited budgets apply again. To drop them, also extend a file that has only `budgets: []`.']
         : []),
-      ...([...loaded.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting' && draft.inheritance?.includes(origin) !== true)
+      ...([...loaded.profile.inputs.values()].some(
+        ({ origin }) => origin.kind === 'setting' && draft.inheritance?.includes(origin) !== true,
+      )
         ? ['Values from configuration files were copied. To follow later edits, replace them with the key from.']
         : []),
       ...(unsaved.length > 0 ? [`Not saved, because a profile has no such key: ${unsaved.join(', ')}.`] : []),
@@ -70,6 +70,9 @@ export function openProfile(file: string, args: SaveArguments, io: Io): ProfileO
   };
   return { check, write };
 }
+
+export const describePins = (pins: readonly Pin[]): readonly string[] =>
+  pins.length === 0 ? [] : [`Pinned ${pins.map(({ path, value }) => `${nameKey(path)}: ${value}`).join(', ')}.`];
 
 function startDraft(loaded: LoadedProfile, name: string, args: SaveArguments, { cwd }: Io): Draft {
   const [{ profile }, { budget = [], budgets }] = [loaded, args];

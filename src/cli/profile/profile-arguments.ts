@@ -45,8 +45,11 @@ interface LoadOptions {
  * Loads the profile that the arguments describe. The precedence, highest first, is: flags, the profile file, the
  * file of `--preset`, the configuration files of `--from`, a built-in preset, defaults.
  */
-export const loadProfileFromArguments = async (args: ProfileArguments, io: Io, options?: LoadOptions): Promise<Profile> =>
-  (await loadWithRequest(args, io, options)).profile;
+export const loadProfileFromArguments = async (
+  args: ProfileArguments,
+  io: Io,
+  options?: LoadOptions,
+): Promise<Profile> => (await loadWithRequest(args, io, options)).profile;
 
 /** A profile and what it was loaded from, which a command needs to save it. */
 export interface LoadedProfile {

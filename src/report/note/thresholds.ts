@@ -62,7 +62,8 @@ function describeTenfold(today: Plan, rate: number): Text {
       !today.findings.some((each) => each.rule === rule && each.level === level),
   );
   const consumers = publishesOnly(today.profile) ? '' : ', with consumers to match';
-  const subject = grown.selected.key === grown.recommendation.key ? 'It' : `${sentenceCase(nameReviewed(today))} (${design})`;
+  const subject =
+    grown.selected.key === grown.recommendation.key ? 'It' : `${sentenceCase(nameReviewed(today))} (${design})`;
   const amounts = [
     size && print(size),
     describeRowSize(today, grown),

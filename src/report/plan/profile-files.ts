@@ -1,6 +1,13 @@
 import { Document, isScalar, isSeq } from 'yaml';
 import { intervalInput, type Plan } from '../../model/index.ts';
-import { isExplicit, listMeanings, type Profile, type ResolvedInput, spellClearly, titleOf } from '../../model/inputs.ts';
+import {
+  isExplicit,
+  listMeanings,
+  type Profile,
+  type ResolvedInput,
+  spellClearly,
+  titleOf,
+} from '../../model/inputs.ts';
 import { avoidSavedName } from '../../profile/saved-provider-key.ts';
 import { inputUnit } from '../template.ts';
 import { printExact } from '../../units/index.ts';
@@ -19,7 +26,9 @@ export interface Download {
 
 /** The name of the downloaded profile, without its extension. A shell needs no quotes for it. */
 export const nameDownload = (profile: Profile): string =>
-  titleOf(profile)?.replaceAll(/[^\w-]+/g, '-').replaceAll(/^-+|-+$/g, '') || 'service';
+  titleOf(profile)
+    ?.replaceAll(/[^\w-]+/g, '-')
+    .replaceAll(/^-+|-+$/g, '') || 'service';
 
 /**
  * The files that the interactive HTML report offers for download: the profile in YAML, and its price file if it has
@@ -59,10 +68,8 @@ export function printCopy(
   return { ...copy, text: printText(copy.profile, copy.pins).text };
 }
 
-export const pinComment = 'chosen by the planner; keep it equal to what you run';
-
 export const listPinnedLines = (pins: readonly Pin[]): readonly ProfileLine[] =>
-  pins.map((pin) => ({ ...pin, comment: pinComment }));
+  pins.map((pin) => ({ ...pin, comment: 'chosen by the planner; keep it equal to what you run' }));
 
 export interface ProfileLine {
   readonly path: string;
@@ -90,7 +97,11 @@ export function listStatedLines(
 }
 
 /** @param heading the keys that precede the inputs */
-export function createDocument(profile: Profile, lines: readonly ProfileLine[], heading: object = { name: profile.name, description: profile.description, extends: findExtendedPreset(profile) }): Document {
+export function createDocument(
+  profile: Profile,
+  lines: readonly ProfileLine[],
+  heading: object = { name: profile.name, description: profile.description, extends: findExtendedPreset(profile) },
+): Document {
   const document = new Document(heading);
   // With these, `design: at-least-once` could be read as the design that 0.4.0 saved under that name.
   const mayMeanProviderKey =

@@ -12,7 +12,10 @@ import { printJson } from '../json.ts';
 /** Renders a table of presets, or the YAML of a single requested one. */
 export function renderPresetsText(presets: PresetsDocument['presets'], layout: Layout): string {
   const rows = presets.map(({ name, description = '' }): Cell[] => [{ code: name }, description]);
-  return presets[0]?.text ?? printSections([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout);
+  return (
+    presets[0]?.text ??
+    printSections([{ title: 'Presets', blocks: [tableOf(['preset', 'description'], rows)] }], layout)
+  );
 }
 
 export const renderPresetsJson = (presets: PresetsDocument['presets'], { version }: ReportLayout): string =>

@@ -36,11 +36,7 @@ export async function interview(
 /** Whether a prompt was aborted by Ctrl-C or by the end of the input. */
 const isExit = (error: unknown): error is Error => error instanceof Error && error.name === 'ExitPromptError';
 
-async function askAll(
-  conversation: PromptStreams,
-  start: ProfileRequest,
-  sources: ProfileSources,
-): Promise<Answers> {
+async function askAll(conversation: PromptStreams, start: ProfileRequest, sources: ProfileSources): Promise<Answers> {
   const { preset } = start;
   const enteredValues = new Map<string, string>();
   const comments = new Map<string, string>();

@@ -37,7 +37,9 @@ export function describeChangeForCsv(change: SweepChange): string {
 /** Describes the verdict at one step of a sweep: the design, and the failures and warnings. */
 export function verdictText({ answer, design, findings }: SweepVerdict): string {
   const isOwn = design !== undefined && !listDesignsNamed(design).some(({ name }) => name === answer.name);
-  const designs = isOwn ? `the reviewed design (${design}), although the recommended one is ${answer.name}` : answer.name;
+  const designs = isOwn
+    ? `the reviewed design (${design}), although the recommended one is ${answer.name}`
+    : answer.name;
   const rules = findings.map(({ level, rule }) => `${level} ${rule}`);
   return `${designs}; ${rules.length === 0 ? 'no failures or warnings' : rules.join(', ')}`;
 }
