@@ -13,7 +13,7 @@ export function locateBudgets(list: Tree, provenance: Provenance): readonly Item
   }));
 }
 
-export interface LocatedBudget {
+interface LocatedBudget {
   readonly record: Readonly<Record<string, string>>;
   readonly source: ItemSource;
 }

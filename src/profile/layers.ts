@@ -219,7 +219,11 @@ function resolveBase(heading: MetadataEntry, isInPreset: boolean, sources: Profi
     // Keep the reason for the failure, but report it at the flag or the `extends` entry that named the file.
     const where =
       place === presetFlag
-        ? { place: `${place} ${target}`, expected: 'a profile in YAML or JSON', example: `${place} shared/team.yaml` }
+        ? {
+            place: `${place} ${target}`,
+            expected: 'a profile in YAML or JSON, or a built-in preset',
+            example: `${place} payments-ledger`,
+          }
         : locationOf(heading);
     throw new InputError(error.faults.map((fault) => ({ ...fault, ...where })));
   }

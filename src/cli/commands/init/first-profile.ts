@@ -1,10 +1,11 @@
 import { plan } from '../../../model/index.ts';
-import { inputAt, lowerFirst, type ResolvedInput } from '../../../model/inputs.ts';
+import { inputAt, lowerFirst } from '../../../model/inputs.ts';
 import { commonInputs } from '../../../profile/common-inputs.ts';
 import { printProfileYaml, type WrittenInput } from '../../../profile/profile-text.ts';
 import { exampleOf } from '../../../profile/value.ts';
 import { findSystem } from '../../../systems/index.ts';
 import type { Answers } from './interview.ts';
+import { isInherited } from './questions.ts';
 import { keptForever } from '../../../profile/short-values.ts';
 
 /** Inputs that the plan derives unless they are set. */
@@ -12,10 +13,6 @@ const derived: readonly WrittenInput[] = [
   { path: 'inbox.window', example: '7 d', comment: 'set it to review the retention that you use' },
   { path: 'inbox.rowSize', example: '120 B', comment: 'estimated from the key unless it is set' },
 ];
-
-/** Whether a value comes from `--preset`: a built-in one, a team's file, or the configuration that such a file names. */
-export const isInherited = (input: ResolvedInput | undefined): boolean =>
-  input !== undefined && ['preset', 'file', 'setting'].includes(input.origin.kind);
 
 /** The profile that `init` writes: the answers, and as comments the common inputs that would refine the plan. */
 export function writeFirstProfile(

@@ -2,9 +2,8 @@ import { input, search, select } from '@inquirer/prompts';
 import { InputError, loadProfile, type ProfileRequest, type ProfileSources } from '../../../profile/index.ts';
 import { listMeanings, type Profile, type Role, simplifyName } from '../../../model/inputs.ts';
 import type { PromptStreams } from '../../io.ts';
-import { isInherited } from './first-profile.ts';
 import { PacedInput } from './paced-input.ts';
-import { type Choices, type Question, questions, unanswered } from './questions.ts';
+import { type Choices, isInherited, type Question, questions, unanswered } from './questions.ts';
 import { findQuestion, listSystemsNamed } from '../../../profile/system-names.ts';
 import { findClosestMatch } from '../../../units/index.ts';
 

@@ -9,6 +9,7 @@ import {
   type Role,
   isLikelyRate,
   spellClearly,
+  type ResolvedInput,
 } from '../../../model/inputs.ts';
 import { findSystem, labelSystem, listNames } from '../../../systems/index.ts';
 import { findLibrary, libraries } from '../../../systems/libraries.ts';
@@ -298,3 +299,7 @@ export const questions: readonly Question[] = [
   createDeployQuestion('consumer.rebalanceRate', 'rebalance'),
   createDeployQuestion('consumer.crashRate', 'restart'),
 ];
+
+/** Whether a value comes from `--preset`: a built-in one, a team's file, or the configuration that such a file names. */
+export const isInherited = (input: ResolvedInput | undefined): boolean =>
+  input !== undefined && ['preset', 'file', 'setting'].includes(input.origin.kind);
