@@ -94,7 +94,7 @@ it("the comparison excludes the producer's outbox from every design", () => {
 
 it('keys that commit separately do not look safer than a claim', () => {
   expect(drawComparison(planPreset('redis-dedup-set'))).toMatch(
-    /yours: .* 3 d\* .*claims .* 3 d\* \* Except in a crash/,
+    /preset: .* 3 d\* .*claims .* 3 d\* \* Except in a crash/,
   );
 });
 

@@ -28,7 +28,7 @@ describe('the metrics on the page', () => {
     expect(steps.join('')).not.toBe('');
     for (const step of steps) expect(answer).toContain(step.replace(/^\w+: /, ''));
     if (plan.review?.verdict === 'acceptable')
-      expect(answer).toContain(`Your design (${plan.assessment.name}) is correct`);
+      expect(answer).toContain(`The preset's design (${plan.assessment.name}) is correct`);
     for (const { rule, message } of plan.findings) {
       const finding = opened.page.locator('.finding', { hasText: rule });
       expect((await finding.textContent())?.replaceAll(/\s+/g, ' ')).toContain(message.slice(0, 20));

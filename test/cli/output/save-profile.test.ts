@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { parse } from 'yaml';
+import { parse, stringify } from 'yaml';
 import { presetNames, profileSources, readProfile } from '../../../src/files/profile-files.ts';
 import type { PlanDocument } from '../../../src/index.ts';
 import { headlineIds, plan, type Plan, readHeadline } from '../../../src/model/index.ts';
@@ -117,23 +117,22 @@ test('only the flags, the design and the chosen values are written', async () =>
 
 test('texts, budgets, measurements and prices move to another directory', async () => {
   const own = { name: 'a: b # c', accept: [{ rule: 'window.not-covered', reason: '"yes", [no]\ndesign: x' }] };
-  const [flag, listed, inherited] = [
+  const [flag, listed, stated] = [
     { expression: 'provision.dataBytes < 1 B' },
     { expression: 'provision.iops < 9000', level: 'warning', message: 'ask: #db' },
     { expression: 'provision.vcpus < 64' },
   ];
   const measured = 'rowSize: 90 B # measured 2026-06-01 on PostgreSQL 15';
   const { code, stderr, written, text } = await save(
-    ['team/a.json', ...kafka, '--cost', 'aws', '--budget', flag.expression, '--budgets', 'b.json', '--seed', '2'],
+    ['team/a.yaml', ...kafka, '--cost', 'aws', '--budget', flag.expression, '--budgets', 'b.json', '--seed', '2'],
     {
-      'team/a.json': JSON.stringify({ ...own, extends: 'base/b.yaml', budgets: [inherited] }),
-      'team/base/b.yaml': `cost: {prices: p.yaml}\ninbox:\n  ${measured}\n`,
+      'team/a.yaml': `${stringify({ ...own, budgets: [stated] })}cost: {prices: base/p.yaml}\ninbox:\n  ${measured}\n`,
       'team/base/p.yaml': 'discount: 0.2\n',
       'b.json': JSON.stringify([listed]),
     },
   );
   const cost = { cost: 'aws', prices: '../team/base/p.yaml' };
-  expect(written).toMatchObject({ ...own, ...cost, budgets: [flag.expression, listed, inherited.expression] });
+  expect(written).toMatchObject({ ...own, ...cost, budgets: [flag.expression, listed, stated.expression] });
   expect(text).toContain(measured.replace('rowSize', 'row-size'));
   expect(stderr).toMatch(/Not saved.*--seed/);
   expect(stderr).not.toContain('Warning:');

@@ -62,15 +62,18 @@ test('the example for an unknown key uses the flag of the suggested one', async 
 });
 
 test.each([
-  ['plan --preset shared/company.yaml', 'shared/company.yaml', 'shared/company.yaml'],
-  ['ddl --preset company.JSON', 'company.JSON', 'company.JSON'],
-  ['plan --preset shared\\company', 'shared\\company', "'shared\\company'"],
-  ['diff preset:a$b.yml preset:telemetry', 'a$b.yml', "'a$b.yml'"],
-])('%s says how to use a file, and lists no presets', async (line, file, argument) => {
+  ['plan --preset shared/company.yaml', 'shared/company.yaml'],
+  ['ddl --preset company.JSON', 'company.JSON'],
+  ['plan --preset shared\\company', 'shared\\company'],
+  ['diff preset:a$b.yml preset:telemetry', 'a$b.yml'],
+])('%s names the missing file, and lists no presets', async (line, file) => {
   const stderr = await reject(line);
-  expect(stderr).toContain(`for example: dedup-planner plan ${argument}\n`);
-  expect(stderr).toContain(`extends: ${file}`);
-  expect(stderr).not.toContain('payments-ledger');
+  expect(stderr).toContain(`--preset ${file}: cannot be read: no such file`);
+  expect(stderr).not.toContain('kafka-to-postgres');
+});
+
+test('solve suggests its own flag for --budget', async () => {
+  expect(await reject('solve window --budget size<=5GB')).toContain('did you mean --such-that?');
 });
 
 test('a command that is suggested is not buried in the list of commands', async () => {

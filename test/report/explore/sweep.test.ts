@@ -52,8 +52,8 @@ describe('the table of a sweep', () => {
              16.5 d       342 GB             2.36
                30 d       622 GB             4.29
 
-        At the first step: your design (inbox-table), although the recommended one is stored offsets +
-        idempotent producer + dedup table; failure window.not-covered.
+        At the first step: the reviewed design (inbox-table), although the recommended one is stored
+        offsets + idempotent producer + dedup table; failure window.not-covered.
 
         → new recommendation, + new failure or warning, − resolved failure or warning.
       "
@@ -83,10 +83,10 @@ describe('the table of a sweep', () => {
         The letter after each value identifies the result for those inputs.
         a inbox table; failure window.not-covered
         b inbox table; no failures or warnings
-        c your design (inbox-table), although the recommended one is stored offsets + idempotent producer
-          + dedup table; no failures or warnings
-        d your design (inbox-table), although the recommended one is stored offsets + idempotent producer
-          + dedup table; failure window.not-covered
+        c the reviewed design (inbox-table), although the recommended one is stored offsets + idempotent
+          producer + dedup table; no failures or warnings
+        d the reviewed design (inbox-table), although the recommended one is stored offsets + idempotent
+          producer + dedup table; failure window.not-covered
       "
     `);
   });

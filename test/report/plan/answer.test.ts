@@ -207,8 +207,8 @@ describe('the summary', () => {
     expect(unwrap(text).replace(why, '')).not.toMatch(/\d [kMGT]B|(?<!both )rows/);
   });
 
-  it("labels the user's design and the recommended one", () => {
-    expect(prose('extends: redis-dedup-set')).toMatch(/yours: dedup keys .* → claims /);
+  it("labels the preset's design and the recommended one", () => {
+    expect(prose('extends: redis-dedup-set')).toMatch(/preset: dedup keys .* → claims /);
     expect(prose('extends: service-bus-to-sql\ninbox: {small: {bytes: 1 GB}}')).toMatch(
       /→ inbox table .* partitioned inbox \d/,
     );

@@ -14,8 +14,8 @@ export const malformedFlags: readonly MalformedRun[] = [
   { what: 'an unknown flag', argv: ['plan', '--zzzzzzzz', '1'], says: ['--zzzzzzzz: unknown option for plan'] },
   {
     what: 'a flag of another command',
-    argv: ['presets', '--format', 'json'],
-    says: ['--format: unknown option for presets'],
+    argv: ['presets', '--seed', '1'],
+    says: ['--seed: unknown option for presets'],
   },
   {
     what: 'a key as a flag',
