@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as v from 'valibot';
@@ -188,9 +188,28 @@ const fleetSchema = v.object({
   ),
 });
 
-test.each(['d42d6b7', '0c70d16'])('the fleet of %s passes with the same services and tables', async (release) => {
-  const line = 'check services --fail-on=failure --format=json';
-  const { code, stdout } = await runInMemory(line.split(' '), { cwd: locateRelease(`${release}/fleet`) });
+const checkFleet = (cwd: string) => runInMemory('check services --fail-on=failure --format=json'.split(' '), { cwd });
+
+/** The billing service of this fleet raises an inherited limit, so it needs the upgrade step for added budgets. */
+function upgradeFleet(): string {
+  const cwd = folderWith({ 'shared/no-budgets.yaml': 'budgets: []\n' });
+  cpSync(locateRelease('d42d6b7/fleet'), cwd, { recursive: true });
+  const billing = `${cwd}/services/billing.yaml`;
+  const bases = '[../shared/company.yaml, ../shared/no-budgets.yaml]';
+  writeFileSync(billing, readFileSync(billing, 'utf8').replace('../shared/company.yaml', bases));
+  return cwd;
+}
+
+test('the fleet of d42d6b7 fails the inherited budget that one of its services replaced', async () => {
+  const { code, stdout } = await checkFleet(locateRelease('d42d6b7/fleet'));
+  expect([code, stdout]).toEqual([1, expect.stringContaining('size <= 30 GB: actual 50.4 GB')]);
+});
+
+test.each([
+  ['d42d6b7', upgradeFleet],
+  ['0c70d16', () => locateRelease('0c70d16/fleet')],
+])('the fleet of %s passes with the same services and tables', async (release, openFleet) => {
+  const { code, stdout } = await checkFleet(openFleet());
   const saved = readFileSync(locateRelease(`${release}/notes/check.json`), 'utf8');
   expect(code).toBe(0);
   // These profiles state their designs and windows.
