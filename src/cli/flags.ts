@@ -202,7 +202,7 @@ export const budgetFlags = {
     type: 'string',
     array: true,
     group: 'Budgets',
-    describe: `A limit on ${headlineIds.join(', ')} or any metric. bill is the monthly bill, and cost is the part that deduplication adds. Exits with 1 if it is not met. Repeatable.`,
+    describe: `A limit on ${headlineIds.join(', ')} or any metric. bill is the monthly bill, and cost is the part that deduplication adds. In check, totals.size and the like are sums over the profiles. Exits with 1 if it is not met. Repeatable.`,
     example: 'size <= 50 GB',
   },
   budgets: {

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { budgetChange, checkedProfile, fleetTotals, summaryFigures } from '../model/shapes.ts';
+import { budgetChange, checkedProfile, fleetTotals, summaryFigures, totalBudget } from '../model/shapes.ts';
 import { profileChanges } from './changes.ts';
 import { budget, described, type DocumentOf, documentSchema, flag, ignoredQueues } from './document.ts';
 
@@ -23,6 +23,12 @@ export const checkSchema = documentSchema(
   },
   {
     totals,
+    totalBudgets: v.exactOptional(
+      described(
+        v.array(v.object({ ...totalBudget.entries, text: budget.entries.text })),
+        'The budgets on totals. One that is refused fails the run, even if every profile passes.',
+      ),
+    ),
     differs: v.exactOptional(
       described(
         flag,

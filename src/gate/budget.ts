@@ -7,6 +7,7 @@ import type { Origin } from '../model/inputs.ts';
 import { findClosestMatch, findWord, type Unit } from '../units/index.ts';
 import {
   compileWithFormerUnits,
+  findSummedFigure,
   type InputResolver,
   isComparison,
   type Operand,
@@ -80,6 +81,13 @@ export interface Budget {
 export type BudgetParseResult =
   { readonly ok: true; readonly budgets: readonly Budget[] } | { readonly ok: false; readonly problem: BudgetProblem };
 
+/** Whether a budget limits a sum over profiles. Only `check` judges those, after it has planned every profile. */
+export const limitsTotal = ({ figures }: Budget): boolean =>
+  [...figures.values()].some(({ id }) => findSummedFigure(id) !== undefined);
+
+export const omitTotals = (budgets: readonly Budget[]): readonly Budget[] =>
+  budgets.filter((each) => !limitsTotal(each));
+
 const budgetLevels: readonly BudgetLevel[] = ['warning', 'failure'];
 
 /**
@@ -130,7 +138,15 @@ function compileBudgets(
     quantities: checker.quantities,
   };
   const { tree, operands } = parsed;
-  if (collectMetrics(tree, operands).size === 0) rejectExpression('the expression contains no metric');
+  const ids = [...collectMetrics(tree, operands).values()].map(({ id }) => id);
+  if (ids.length === 0) rejectExpression('the expression contains no metric');
+  const own = ids.find((id) => findSummedFigure(id) === undefined);
+  if (own !== undefined && ids.some((id) => findSummedFigure(id) !== undefined)) {
+    rejectExpression(`mixes a total with ${own}, which describes one service`, {
+      expected: 'only totals, or only metrics of one service',
+      example: 'totals.size <= 2 TB',
+    });
+  }
   if (floor !== undefined && baseline === undefined) {
     rejectExpression('a floor needs a baseline limit', {
       expected: 'baseline next to floor',
@@ -188,6 +204,7 @@ function findBound(
 const defaultFloors: ReadonlyMap<string, string> = new Map([
   ['cost', '10 USD'],
   ['cost.monthly', '10 USD'],
+  ['totals.cost', '10 USD'],
 ]);
 
 function buildBaselineBudget(

@@ -1,7 +1,14 @@
 import { isOperatorNode, isParenthesisNode, isRelationalNode, isSymbolNode, type MathNode } from 'mathjs/number';
 import { inputAt } from '../model/inputs.ts';
-import { findKnownFigure, headlineDeclarations, isHeadlineId, listPublicIds } from '../model/index.ts';
-import type { Unit } from '../units/index.ts';
+import {
+  findKnownFigure,
+  headlineDeclarations,
+  type HeadlineId,
+  headlineIds,
+  isHeadlineId,
+  listPublicIds,
+} from '../model/index.ts';
+import { findClosestMatch, type Unit } from '../units/index.ts';
 import { formerUnits, migratePath } from '../profile/migration.ts';
 import { math } from './math.ts';
 import { BudgetParseError, rejectExpression } from './problem.ts';
@@ -117,6 +124,7 @@ function resolveOperand(
   }
   if (next?.text === '(') rejectExpression(`function calls are not supported ("${text}")`);
   if (isHeadlineId(text)) return { kind: 'figure', text, unit: headlineDeclarations[text].unit };
+  if (/^totals?\./i.test(text) || /^totals$/i.test(text)) return resolveTotal(text.toLowerCase(), resolve);
   if (resolve && migratePath(text) !== text) rejectExpression(`${text} is now ${migratePath(text)}`);
   const path = resolve?.(text) ?? '';
   const input = inputAt(path);
@@ -129,6 +137,30 @@ function resolveOperand(
     });
   }
   return { kind: 'figure', text, unit: declaration.unit };
+}
+
+/** The figures that have a sum. The windows of several services do not add up. */
+export const summedIds: readonly HeadlineId[] = headlineIds.filter((id) => id !== 'window');
+
+/** The figure that a name such as `totals.size` sums. Undefined for any other name. */
+export const findSummedFigure = (name: string): HeadlineId | undefined =>
+  summedIds.find((id) => name === `totals.${id}`);
+
+function resolveTotal(text: string, resolve?: InputResolver): Operand {
+  if (resolve) rejectExpression(`${text} is a sum over several profiles, which only a budget of check can limit`);
+  const id = findSummedFigure(text);
+  if (id !== undefined) return { kind: 'figure', text, unit: headlineDeclarations[id].unit };
+  const names = summedIds.map((each) => `totals.${each}`);
+  const isWindow = text.endsWith('.window');
+  const suggestion = isWindow ? undefined : findClosestMatch(text, names);
+  return rejectExpression(
+    isWindow ? 'windows do not add up; limit window in each profile' : `unknown total "${text}"`,
+    {
+      expected: `one of ${names.join(', ')}`,
+      example: 'totals.size <= 2 TB',
+      ...(suggestion !== undefined && { suggestion }),
+    },
+  );
 }
 
 function rejectUnknownMetric(text: string): never {

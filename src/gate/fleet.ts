@@ -1,7 +1,6 @@
 import {
   type Acceptance,
   assessProtection,
-  type BudgetOutcome,
   countShards,
   designOf,
   type FilePlace,
@@ -14,7 +13,6 @@ import {
   type FleetStatus,
   type FleetTotals,
   type Gate,
-  type Level,
   listObjections,
   type Plan,
   publishesOnly,
@@ -23,9 +21,10 @@ import {
   summarizeDesign,
   summarizeFindings,
   summarizeProtection,
+  type TotalBudget,
   usesWindow,
 } from '../model/index.ts';
-import { isDefault, levels } from '../model/inputs.ts';
+import { isDefault, levels, type Profile } from '../model/inputs.ts';
 import type { FailurePolicy } from './fail-on.ts';
 import { isPassingOutcome } from './judge.ts';
 import { listRefusals } from './refusals.ts';
@@ -75,7 +74,7 @@ export function buildFleetRow(
   );
   const { name, ignoredQueues, evidence } = plan.profile;
   const plannerChoices = listPlannerChoices(plan);
-  const shards = countShards(plan.profile, publishesOnly(plan.profile) ? 'outbox' : 'inbox');
+  const shards = countStoreShards(plan.profile);
   return {
     profile,
     ...(name === undefined ? {} : { name }),
@@ -98,6 +97,9 @@ export function buildFleetRow(
     },
   };
 }
+
+export const countStoreShards = (profile: Profile): number =>
+  countShards(profile, publishesOnly(profile) ? 'outbox' : 'inbox');
 
 /** Which of the design, dedup window, batch size and shard count the planner chose. */
 function listPlannerChoices({ profile, decisions, review, selected, window }: Plan): readonly string[] {
@@ -175,10 +177,10 @@ function toFleetFault(
 }
 
 /** Combines the rows and computes their totals. */
-export function summarizeFleet(rows: readonly FleetRow[]): Fleet {
-  const statuses = countValues(rows, (row): FleetStatus[] => [row.status]);
-  const findings = countValues(rows, (row): Level[] => row.findings.map(({ level }) => level));
-  const budgets = countValues(rows, (row): BudgetOutcome[] => row.budgets.map(({ outcome }) => outcome));
+export function summarizeFleet(rows: readonly FleetRow[], totalBudgets: readonly TotalBudget[] = []): Fleet {
+  const statuses = countValues(rows.map(({ status }) => status));
+  const findings = countValues(rows.flatMap((row) => row.findings).map(({ level }) => level));
+  const budgets = countValues([...rows.flatMap((row) => row.budgets), ...totalBudgets].map(({ outcome }) => outcome));
   const totals: FleetTotals = {
     profiles: rows.length,
     passing: rows.filter(({ passes }) => passes).length,
@@ -196,15 +198,10 @@ export function summarizeFleet(rows: readonly FleetRow[]): Fleet {
       new: budgets('new'),
     },
   };
-  return { rows, totals };
+  return { rows, totals, ...(totalBudgets.length > 0 && { totalBudgets }) };
 }
 
-/** Counts the values that `listValues` returns for all rows. Returns a function that looks up the count of a value. */
-function countValues<Value extends string>(
-  rows: readonly FleetRow[],
-  listValues: (row: FleetRow) => readonly Value[],
-): (value: Value) => number {
-  const counts = new Map<Value, number>();
-  for (const row of rows) for (const value of listValues(row)) counts.set(value, (counts.get(value) ?? 0) + 1);
-  return (value) => counts.get(value) ?? 0;
+/** Returns a function that counts how often a value occurs. */
+function countValues<Value extends string>(values: readonly Value[]): (value: Value) => number {
+  return (value) => values.filter((each) => each === value).length;
 }

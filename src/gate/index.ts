@@ -1,6 +1,13 @@
 export { readCondition } from './constraint.ts';
 export { designKey, diffPlans, judgeSnapshot } from './diff.ts';
-export { type Budget, createBudgetReader, type BudgetStatement, readBudget } from './budget.ts';
+export {
+  type Budget,
+  createBudgetReader,
+  type BudgetStatement,
+  limitsTotal,
+  omitTotals,
+  readBudget,
+} from './budget.ts';
 export { buildErrorRow, summarizeFleet } from './fleet.ts';
 export { buildFindingsRow, buildFleetRow, type FleetRowOptions } from './fleet.ts';
 export { type Baseline, isPassingOutcome, judgeBudgets, noBaseline } from './judge.ts';

@@ -49,7 +49,7 @@ export const isPassingOutcome = (outcome: BudgetOutcome): boolean => outcome ===
 /** In USD. A cost change below one cent passes any percentage limit, because it would not show on a bill. */
 const cent = 0.01;
 
-function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
+export function judgeBudget(budget: Budget, figures: Figures, baseline: Baseline): BudgetVerdict {
   const { expression, level, message, origin } = budget;
   const { outcome, ...parts } = measureBudget(budget, figures, baseline);
   return {

@@ -4,7 +4,7 @@ import type { Origin } from '../model/inputs.ts';
 import { listMetrics } from './metric-lookup.ts';
 
 /** The file position of a value that came from a YAML file (`file`) or a service's configuration file (`setting`). */
-function placeOf(origin: Origin | undefined): FilePlace | undefined {
+export function placeOf(origin: Origin | undefined): FilePlace | undefined {
   if (origin?.kind === 'setting') return { file: origin.file, line: origin.line };
   if (origin?.kind !== 'file') return undefined;
   const { file, line, column } = origin;

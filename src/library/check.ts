@@ -18,7 +18,7 @@ export interface BudgetDefinition {
 }
 
 export interface CheckOptions {
-  /** Checked in addition to the budgets in the profile. */
+  /** Checked in addition to the budgets in the profile. A budget on a total is left to the `check` command. */
   readonly budgets?: readonly (string | BudgetDefinition)[];
   /** The check fails if the plan protects messages less well than this one. */
   readonly baseline?: PlanSource;
@@ -41,7 +41,7 @@ export async function check(
   { budgets = [], baseline, failOn = checkLevel }: CheckOptions = {},
 ): Promise<CheckResult> {
   const policy = choosePolicy(requireOneOf('failOn', failOn, failOnLevels));
-  const { BudgetParser, buildFleetRow, judgeWithFixes, noBaseline } = await import('../gate/index.ts');
+  const { BudgetParser, buildFleetRow, judgeWithFixes, noBaseline, omitTotals } = await import('../gate/index.ts');
   const parser = new BudgetParser();
   const given = parser.parseStatements(
     budgets.map((budget, index) => ({
@@ -51,7 +51,7 @@ export async function check(
     })),
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
-  const all = [...given, ...parser.parseProfile(plan.profile, undefined)];
+  const all = omitTotals([...given, ...parser.parseProfile(plan.profile, undefined)]);
   const judged = judgeWithFixes(plan, all, base === undefined ? noBaseline : { kind: 'plan', ...base });
   const options = { policy, fill: fillRounded };
   const { profileDocument } = await import('../report/fleet/csv-json.ts');

@@ -1,4 +1,11 @@
-import { type Budget, BudgetParser, extractBudgetStatements, judgeWithFixes } from '../../gate/index.ts';
+import {
+  type Budget,
+  BudgetParser,
+  extractBudgetStatements,
+  judgeWithFixes,
+  limitsTotal,
+  omitTotals,
+} from '../../gate/index.ts';
 import type { Gate, Plan } from '../../model/index.ts';
 import type { Profile } from '../../model/inputs.ts';
 import { profileSources, readProfile } from '../../files/profile-files.ts';
@@ -60,6 +67,8 @@ export async function prepareBudgetCheck(
     ...readBudgetArguments(budgetParser, args, io),
     ...budgetParser.parseProfileWithLines(profile, text),
   ];
+  for (const { expression } of budgets.filter((each) => limitsTotal(each) && each.origin.kind === 'flag'))
+    io.stderr.write(`Not checked: ${expression} (only the check command judges a total).\n`);
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const counterpart = await withRevision(operand, '--baseline', io, async (revision) => {
     const { find } = await openBaseline({ ...request, revision }, io, profileSources(io.cwd, io.filesRead));
@@ -67,5 +76,5 @@ export async function prepareBudgetCheck(
     return revision?.relabel(found) ?? found;
   });
   const baseline = renewCounterpart(counterpart, profile);
-  return (plan) => judgeWithFixes(plan, budgets, baseline);
+  return (plan) => judgeWithFixes(plan, omitTotals(budgets), baseline);
 }

@@ -112,6 +112,21 @@ export type FleetFinding = FleetRow['findings'][number];
 export type FleetAcceptance = NonNullable<FleetRow['accepted']>[number];
 export type FleetBudget = FleetRow['budgets'][number];
 
+/** The result of a budget on a sum over profiles, such as `totals.size <= 2 TB`. */
+export type TotalBudget = Shape<typeof totalBudget>;
+
+export const totalBudget = v.object({
+  ...budgetVerdict.entries,
+  ...judged,
+  sharedFile: v.exactOptional(described(text, 'The file that the profiles inherit the budget from.')),
+  profiles: described(texts, 'The profiles in the sum.'),
+  contributors: described(
+    v.array(v.object({ profile: text, value: number, unit })),
+    'The three largest parts of each total. Against a baseline, the three largest increases.',
+  ),
+  acceptedIn: v.exactOptional(described(text, 'The profile whose new baseline.growth entry lets the budget pass.')),
+});
+
 export type FleetTotals = Shape<typeof fleetTotals>;
 
 export const fleetTotals = v.object({
@@ -175,6 +190,7 @@ export interface CheckedChange extends ProfileChange {
 export interface Fleet {
   readonly rows: readonly FleetRow[];
   readonly totals: FleetTotals;
+  readonly totalBudgets?: readonly TotalBudget[];
   /** Present with a baseline: the profiles that differ from it. */
   readonly changes?: readonly CheckedChange[];
   readonly budgetChanges?: readonly BudgetChange[];

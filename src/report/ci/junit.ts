@@ -1,5 +1,7 @@
 import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../../model/index.ts';
 import { describeAcceptEntry } from '../fleet/remarks.ts';
+import { listTotalRows } from '../fleet/totals.ts';
+import { groupBy } from '../group-by.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -76,11 +78,15 @@ function escapeXml(text: string): string {
  * which is an error if the profile is invalid, and a case for each budget, warning and failure. A finding that does not
  * fail the run under `--fail-on` is a passed case, with the finding's message as its output.
  */
-export const renderFleetJunit = ({ rows }: Fleet): string =>
-  renderJunit(
-    'dedup-planner check',
-    rows.map((row) => ({ name: row.profile, file: row.profile, cases: casesOf(row) })),
-  );
+export function renderFleetJunit(fleet: Fleet): string {
+  return renderJunit('dedup-planner check', [
+    ...fleet.rows.map((row) => ({ name: row.profile, file: row.profile, cases: casesOf(row) })),
+    ...groupBy(listTotalRows(fleet), ({ profile }) => profile).map((rows) => ({
+      name: rows[0].profile,
+      cases: rows.flatMap(({ budgets }) => budgets.map(budgetCase)),
+    })),
+  ]);
+}
 
 function casesOf({ faults, budgets, findings, accepted = [], ignoredQueues }: FleetRow): JunitCase[] {
   return [

@@ -1,4 +1,5 @@
 import { type Fleet, type Level, ruleCatalogue, type RuleDescription } from '../../model/index.ts';
+import { listTotalRows } from '../fleet/totals.ts';
 import { gradeResult } from '../fleet/verdict.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { printJson } from '../json.ts';
@@ -56,8 +57,8 @@ export function renderSarif(results: readonly LocatedResult[], version: string):
 const escapeMessage = (text: string): string => text.replaceAll('](', '] (').replaceAll(/[{}]/g, '$&$&');
 
 /** Renders the results of `check` as SARIF: errors in profiles, failed budgets and findings. */
-export function renderFleetSarif({ rows }: Fleet, { version }: ReportLayout): string {
-  const results = rows.flatMap(
+export function renderFleetSarif(fleet: Fleet, { version }: ReportLayout): string {
+  const results = [...fleet.rows, ...listTotalRows(fleet)].flatMap(
     ({ profile, faults, budgets, findings, accepted = [], ignoredQueues }): LocatedResult[] => [
       ...faults.map(({ message, place }) => ({ rule: 'input', level: 'failure' as const, message, ...place })),
       ...budgets.filter(isBroken).map((budget) => ({

@@ -6,6 +6,7 @@ import { reviewBudgets } from './budget-changes.ts';
 import { listChanged, remarkOnBudget, reviewEdits } from './entries.ts';
 import { mergeRemarks, type ProfileRemark } from './groups.ts';
 import { describeAcceptEntry, describeFault, describeFinding, type ReportLimits, remarksSection } from './remarks.ts';
+import { needsReview, totalsSection } from './totals.ts';
 
 export const noChanges: Section = { title: '', blocks: [paragraph('No plan differs from the baseline.')] };
 
@@ -24,7 +25,7 @@ export function reviewComparison(
   fleet: Fleet,
   limits: ReportLimits,
 ): { readonly main: readonly Section[]; readonly rest: readonly Section[] } {
-  const { rows, budgetChanges = [] } = fleet;
+  const { rows, budgetChanges = [], totalBudgets = [] } = fleet;
   const changed = listChanged(fleet);
   const changes = new Map(changed.map(({ row, change }) => [row, change]));
   const shown = new Set<SnapshotFinding>(
@@ -67,6 +68,7 @@ export function reviewComparison(
   ]);
   return {
     main: omitUndefined([
+      totalsSection(totalBudgets.filter(needsReview), limits.remarks),
       ...(changeSections.length === 0 ? [noChanges] : changeSections),
       noteUnselected(fleet, limits),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),

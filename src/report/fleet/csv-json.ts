@@ -1,5 +1,7 @@
 import { stringify } from 'csv-stringify/sync';
 import type { CheckDocument } from '../../documents/check.ts';
+import { summedIds } from '../../gate/expression.ts';
+import { addFigures, toPart } from '../../gate/totals.ts';
 import {
   type Fleet,
   type FleetRow,
@@ -14,7 +16,7 @@ import { isBroken } from '../sections/budgets.ts';
 import { type ReportLayout, stripControlCharacters } from '../text/wrap.ts';
 import { printJsonWithItemLines } from '../json.ts';
 import { nameQueue } from '../sections/ignored-queues.ts';
-import { addFigures } from './totals.ts';
+import { listTotalRows } from './totals.ts';
 
 /** A CSV column: its header, and a function that reads its value from the result of `check` for one profile. */
 type Column = readonly [head: string, cell: (row: FleetRow) => string | number | undefined];
@@ -59,11 +61,11 @@ const columns: readonly Column[] = [
 ];
 
 /**
- * Renders the results of `check` as CSV (RFC 4180), with one profile per line. Text
+ * Renders the results of `check` as CSV (RFC 4180), with a line for each profile and each budget on a total. Text
  * that a spreadsheet would run as a formula is prefixed with an apostrophe.
  */
-export function renderFleetCsv({ rows }: Fleet): string {
-  const lines = rows.map((row) =>
+export function renderFleetCsv(fleet: Fleet): string {
+  const lines = [...fleet.rows, ...listTotalRows(fleet)].map((row) =>
     columns.map(([, cell]) => {
       const content = cell(row) ?? '';
       return typeof content === 'string' ? stripControlCharacters(content) : content;
@@ -76,14 +78,15 @@ type ProfileDocument = CheckDocument['profiles'][number];
 
 /** Renders the results of `check` as JSON, with one profile per line. The text ends with a line break. */
 export function renderFleetJson(
-  { rows, totals, differs, changes, budgetChanges }: Fleet,
+  { rows, totals, totalBudgets, differs, changes, budgetChanges }: Fleet,
   { version }: ReportLayout,
 ): string {
-  const sums = headlineIds.flatMap((id) => (id === 'window' ? [] : [[id, addFigures(rows, id)] as const]));
+  const sums = summedIds.map((id) => [id, addFigures(rows.map(toPart), id)] as const);
   const head: Omit<CheckDocument, 'profiles'> = {
     schema: 'dedup-planner/check/v2',
     version,
     totals: { ...totals, summary: summarizeFigures(Object.fromEntries(sums)) },
+    ...(totalBudgets && { totalBudgets: totalBudgets.map(budgetDocument) }),
     ...(differs !== undefined && { differs }),
     ...(changes && { changes: changes.map(({ row: _row, causes: _causes, ...change }) => changeDocument(change)) }),
     ...(budgetChanges && { budgetChanges }),

@@ -5,6 +5,7 @@ import { joinSentences, plainText } from '../content.ts';
 import { listChanged } from './entries.ts';
 import type { Problem } from './problems.ts';
 import { describeAcceptEntry } from './remarks.ts';
+import { listTotalRows } from './totals.ts';
 import { describeVerdict } from './verdict.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -22,7 +23,9 @@ interface Annotation {
  */
 export function renderFleetGithub(fleet: Fleet): string {
   const byRow = new Map(listChanged(fleet).map(({ row, problems }) => [row, problems]));
-  const annotations = fleet.rows.flatMap((row) => annotationsOf(row, byRow.get(row) ?? []));
+  const annotations = [...fleet.rows, ...listTotalRows(fleet)].flatMap((row) =>
+    annotationsOf(row, byRow.get(row) ?? []),
+  );
   const errors = annotations.filter(({ command }) => command === 'error');
   const warnings = annotations.filter(({ command }) => command === 'warning');
   const notices = annotations.filter(({ command }) => command === 'notice');

@@ -22,6 +22,7 @@ import {
 } from './remarks.ts';
 import { listScopes } from './scope.ts';
 import { tabulateFleet } from './table.ts';
+import { needsReview, totalsSection } from './totals.ts';
 import { countVerdicts, describeVerdict } from './verdict.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -31,12 +32,16 @@ import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
  * cause go into one collapsed section.
  */
 function reviewFleet(fleet: Fleet, extent: ReportLimits): Section[] {
-  const { rows, changes } = fleet;
+  const { rows, changes, totalBudgets = [] } = fleet;
   const list = (title: string, remarks: readonly Remark[]): Section | undefined =>
     remarksSection(title, remarks, extent.remarks);
   const changed = new Set(changes?.map(({ row }) => row));
   const overview = omitUndefined([
     profilesSection(fleet, extent),
+    totalsSection(
+      totalBudgets.filter((each) => changes === undefined || !needsReview(each)),
+      extent.remarks,
+    ),
     scopeSection(
       rows.filter((row) => !changed.has(row)),
       extent,
@@ -146,7 +151,8 @@ export function renderFleetText(fleet: Fleet, layout: Layout): string {
 export function renderFleetMarkdown(fleet: Fleet): string {
   const count = Math.max(fleet.rows.length, fleet.changes?.length ?? 0);
   const note = fleet.budgetChanges?.some(mayAllowMore) === true ? '; budget changes need review' : '';
-  const isQuiet = fleet.differs === false && fleet.rows.every(({ passes }) => passes);
+  const isQuiet =
+    fleet.differs === false && fleet.rows.every(({ passes }) => passes) && !fleet.totalBudgets?.some(needsReview);
   return fitComment(`Deduplication check: ${countVerdicts(fleet)}${note}`, count, (extent) =>
     isQuiet
       ? omitUndefined([

@@ -1,9 +1,9 @@
+import { addFigures, toPart } from '../../gate/totals.ts';
 import { type FleetRow, headlineDeclarations, type HeadlineId } from '../../model/index.ts';
 import { type Block, type Cell, isTrivialBound, type TableColumn, type Text } from '../content.ts';
 import { listHeadlineColumns, printHeadline } from '../headline.ts';
 import { isBroken } from '../sections/budgets.ts';
 import { paragraph } from '../template.ts';
-import { addFigures } from './totals.ts';
 import { markVerdict } from './verdict.ts';
 
 interface Column extends TableColumn {
@@ -44,7 +44,7 @@ function listColumns(rows: readonly FleetRow[]): readonly Column[] {
       listHeadlineColumns([id], results).map((column): Column => ({
         ...column,
         ...(priority !== undefined && { priority }),
-        print: (some) => column.print({ [id]: addFigures(some, id) }),
+        print: (some) => column.print({ [id]: addFigures(some.map(toPart), id) }),
         hasTotal: id !== 'window',
       })),
     );
@@ -69,13 +69,11 @@ function describeLoad(rows: readonly FleetRow[]): readonly Block[] {
       const { label, unit } = headlineDeclarations[id];
       return [
         at === 0 ? '' : ', ',
-        printHeadline(addFigures(rows, id)),
+        printHeadline(addFigures(rows.map(toPart), id)),
         unit === 'B' ? ` of ${label}` : ` ${label}`,
       ].flat();
     });
-  const caution =
-    rows.length > 1 ? ' Each profile is checked alone, so compare these totals with any database that they share.' : '';
-  return parts.length === 0 ? [] : [paragraph(['Total load: ', ...parts.flat(), `.${caution}`])];
+  return parts.length === 0 ? [] : [paragraph(['Total load: ', ...parts.flat(), '.'])];
 }
 
 /** One row for each profile. The totals include the profiles that are not shown. */

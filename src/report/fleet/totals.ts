@@ -1,24 +1,42 @@
-import { type FleetRow, type HeadlineFigure, type HeadlineId, isPerShard, toFigure } from '../../model/index.ts';
+// Reports the budgets on totals, which belong to no single profile.
+import { buildFindingsRow } from '../../gate/fleet.ts';
+import type { Fleet, FleetRow, TotalBudget } from '../../model/index.ts';
+import { type ListItem, noteHidden, type Section } from '../content.ts';
+import { describeResult, isBroken } from '../sections/budgets.ts';
+import { shorten } from './remarks.ts';
 
-/**
- * For each metric, another one that a store can have instead: an in-memory store has RAM, but no disk or IOPS. If a
- * profile lacks a metric but has its counterpart, the metric counts as 0 and not as unknown in the total.
- */
-const counterparts: Partial<Record<HeadlineId, HeadlineId>> = { disk: 'ram', ram: 'disk', iops: 'ram' };
+/** A row without figures for each total, so that whoever reads the verdicts of all rows has the verdict of the run. */
+export const listTotalRows = ({ totalBudgets = [] }: Fleet): readonly FleetRow[] =>
+  totalBudgets.map((budget) => ({
+    ...buildFindingsRow(budget.sharedFile === undefined ? 'totals' : `totals of ${budget.sharedFile}`, []),
+    name: budget.expression,
+    status: isBroken(budget) ? budget.level : 'ok',
+    passes: !budget.refused,
+    budgets: [budget],
+  }));
 
-function readFigure({ printed, shards = 1 }: FleetRow, id: HeadlineId): HeadlineFigure | undefined {
-  const figure = printed?.results[id];
-  return figure && isPerShard(id) ? { ...figure, value: figure.value * shards } : figure;
+/** Whether a reviewer must see the total: it is not met, or only because its growth is accepted. */
+export const needsReview = (budget: TotalBudget): boolean => isBroken(budget) || budget.acceptedIn !== undefined;
+
+function describeTotal(budget: TotalBudget): ListItem {
+  const { expression, profiles, sharedFile, refused } = budget;
+  const count = `${profiles.length.toLocaleString('en')} ${profiles.length === 1 ? 'profile' : 'profiles'}`;
+  return {
+    mark: '•',
+    about: [
+      `${refused ? '✗' : isBroken(budget) ? '!' : '✓'} `,
+      { code: expression },
+      ` (${count}${sharedFile === undefined ? '' : ` of ${sharedFile}`})`,
+    ],
+    text: shorten(describeResult(budget)),
+  };
 }
 
-/** Over all profiles and their shards. An invalid profile or an unknown figure makes the sum a lower bound. */
-export function addFigures(rows: readonly FleetRow[], id: HeadlineId): HeadlineFigure | undefined {
-  const known = rows.flatMap((row) => readFigure(row, id) ?? []);
-  if (known.length === 0 || rows.length === 1) return known[0];
-  const isLowerBound =
-    known.some(({ bound, basis }) => bound === 'at-least' || basis !== undefined) ||
-    rows.some(({ printed }) => (printed?.results[id] ?? printed?.results[counterparts[id] ?? id]) === undefined);
-  const value = known.reduce((sum, each) => sum + (isLowerBound && each.bound === 'at-most' ? 0 : each.value), 0);
-  const bound = isLowerBound ? 'at-least' : known.find((each) => each.bound !== undefined)?.bound;
-  return { ...toFigure(id, value), ...(bound && { bound }) };
+export function totalsSection(budgets: readonly TotalBudget[], most: number): Section | undefined {
+  if (budgets.length === 0) return undefined;
+  const items = budgets.toSorted((one, other) => Number(other.refused) - Number(one.refused)).slice(0, most);
+  return {
+    title: 'Budgets on totals',
+    blocks: [{ kind: 'list', items: items.map(describeTotal) }, ...noteHidden(budgets.length - most, 'are not shown')],
+  };
 }

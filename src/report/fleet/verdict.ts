@@ -1,4 +1,5 @@
 import { type Fleet, type FleetRow, isBaselineRule, type Level } from '../../model/index.ts';
+import { listTotalRows } from './totals.ts';
 
 const outcomes = ['passed', 'unsafe but accepted', 'over budget', 'unsafe', 'failed', 'invalid'] as const;
 
@@ -15,7 +16,7 @@ function classify({ status, passes, findings, accepted = [] }: FleetRow): (typeo
 }
 
 /** `2 passed (1 with warnings), 1 failed, 1 invalid`. */
-export function countVerdicts({ rows }: Fleet): string {
+function countRows(rows: readonly FleetRow[]): string {
   const warned = rows.filter((row) => classify(row) === 'passed' && row.status !== 'ok').length;
   const note = warned === 0 ? '' : ` (${warned.toLocaleString('en')} with warnings)`;
   const parts = outcomes.flatMap((outcome) => {
@@ -24,6 +25,9 @@ export function countVerdicts({ rows }: Fleet): string {
   });
   return parts.join(', ') || 'none';
 }
+
+export const countVerdicts = (fleet: Fleet): string =>
+  countRows(fleet.rows) + (fleet.totalBudgets ? `; budgets on totals: ${countRows(listTotalRows(fleet))}` : '');
 
 export function describeVerdict(fleet: Fleet): string {
   const { profiles } = fleet.totals;

@@ -41,8 +41,10 @@ export function budgetsSection(budgets: readonly BudgetVerdict[]): Section | und
 /**
  * Describes a budget for a CI annotation or log: its expression, the actual value and limit, and its author's message.
  */
-export function budgetSentence(verdict: BudgetVerdict): string {
-  const { expression, message, reason, measured, limit, baseline } = verdict;
+export const budgetSentence = (verdict: BudgetVerdict): string => `${verdict.expression}: ${describeResult(verdict)}`;
+
+export function describeResult(verdict: BudgetVerdict): string {
+  const { message, reason, measured, limit, baseline } = verdict;
   const [actualText, limitText, baselineText] = printMeasured([measured, limit, baseline]);
   const numbers = [
     ...(measured === undefined ? [] : [`actual ${actualText}`]),
@@ -52,7 +54,7 @@ export function budgetSentence(verdict: BudgetVerdict): string {
   const details = [reason ?? numbers.join(', '), message, verdict.note].filter(
     (text) => text !== undefined && text !== '',
   );
-  return `${expression}: ${details.join('. ')}`;
+  return details.join('. ');
 }
 
 /** Formats the numbers of one budget together, so that a value just over its limit does not print like the limit. */

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { readProfile, readStandardInput } from '../../../files/profile-files.ts';
 import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
+import { findSummedFigure } from '../../../gate/expression.ts';
 import {
   type Budget,
   type BudgetParser,
@@ -14,6 +15,7 @@ import {
   type FleetRowOptions,
   judgeGate,
   judgeWithFixes,
+  omitTotals,
   type ProfileVersion,
 } from '../../../gate/index.ts';
 import { type FleetFinding, type FleetRow, type Plan, plan } from '../../../model/index.ts';
@@ -28,6 +30,7 @@ import type { IgnoredFlags } from '../../profile/ignored-flags.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
 import { type Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import { mergeProducers, type SubjectResult } from './consumer-rows.ts';
+import { readContributor } from './contributors.ts';
 import type { Subject } from './subjects.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 
@@ -109,7 +112,7 @@ async function checkVariant(
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
     const judge = (own: readonly Budget[], how = judgeGate): ReturnType<typeof judgeGate> =>
-      how(planned, [...checker.budgets, ...own], baseline);
+      how(planned, omitTotals([...checker.budgets, ...own]), baseline);
     const budgets = checker.budgetParser.parseProfile(planned.profile, text);
     const first = judge(budgets);
     checker.ignoredFlags.add(planned, [...checker.budgets, ...budgets].flatMap(listMetrics));
@@ -122,14 +125,16 @@ async function checkVariant(
       ...buildFleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
       ...(text && name !== member?.name && { subject: name }),
     };
-    if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row };
+    const contributor = readContributor(row, planned, budgets, baseline, checker);
+    if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row, contributor };
     const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
     const head = snapshotPlan(name, judged.plan, judged.protection);
     const change = compareVersions(row.profile, toVersion(baseline), head, renamedFrom);
-    const terms = { ...checker.row, budgets: [...checker.budgets, ...budgets], baseline };
+    const terms = { ...checker.row, budgets: omitTotals([...checker.budgets, ...budgets]), baseline };
     const { evidence } = planned.profile;
     return {
       row,
+      contributor,
       evidence: evidence && [toVersion(baseline)?.profile?.evidence ?? evidence, evidence],
       change: change && { ...change, causes: findCauses(planned, judged, terms) },
       budgetChanges:
@@ -140,7 +145,8 @@ async function checkVariant(
   }
 }
 
-const listMetrics = ({ figures }: Budget): readonly string[] => [...figures.values()].map(({ id }) => id);
+const listMetrics = ({ figures }: Budget): readonly string[] =>
+  [...figures.values()].map(({ id }) => findSummedFigure(id) ?? id);
 
 const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { budgetParser }: Checker): readonly Budget[] | undefined =>
   readEarlierBudgets(() => budgetParser.parseProfile(profile, undefined));

@@ -6,11 +6,16 @@ import {
   BudgetParser,
   compareVersions,
   buildErrorRow,
+  type Counterpart,
+  limitsTotal,
   summarizeFleet,
   listUnselectedEdits,
 } from '../../../gate/index.ts';
-import type { Fleet, FleetRow } from '../../../model/index.ts';
+import { judgeTotal } from '../../../gate/judge-totals.ts';
+import { groupContributors } from '../../../gate/total-groups.ts';
+import type { Fleet, TotalBudget } from '../../../model/index.ts';
 import { InputError, isProfile, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
+import { listTotalRows } from '../../../report/fleet/totals.ts';
 import { fillRounded, omitUndefined } from '../../../report/template.ts';
 import { holdsForeignText } from '../../output/signature.ts';
 import { printIgnored } from '../../parsing/modes.ts';
@@ -23,6 +28,7 @@ import { readBudgetArguments } from '../../gate/budgets.ts';
 import { withRevision } from '../../gate/revision/with-revision.ts';
 import { type Checker, checkSubject, toVersion, wasInvalid } from './check-subject.ts';
 import type { SubjectResult } from './consumer-rows.ts';
+import { markAcceptedGrowth, readEarlierContribution, toUnknownContributor } from './contributors.ts';
 import { type Arguments, command } from '../../command.ts';
 import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, multiReportFlags, setFlag } from '../../flags.ts';
 import { Progress } from '../../output/progress.ts';
@@ -128,35 +134,27 @@ export const check = command({
             return { subjects, faults, checker };
           },
           compute: async ({ subjects, faults, checker }) => {
-            const results: SubjectResult[] = [];
+            const checked: SubjectResult[] = [];
             const progress = new Progress(subjects.length, io);
             for (const [index, subject] of subjects.entries()) {
-              results.push(...(await checkSubject(subject, checker)));
+              checked.push(...(await checkSubject(subject, checker)));
               progress.at(index + 1);
             }
             progress.end();
             for (const note of checker.notes) io.stderr.write(`${note}\n`);
-            const rows = dropPriceFiles(
-              results.map(({ row }) => row),
-              subjects,
-              checker,
+            const unmatched = faults.map((fault) => ({ row: buildErrorRow(fault.place, [fault]) }));
+            const valid = dropPriceFiles(checked, subjects, checker);
+            const removed = await readRemovals(args.PROFILE ?? [], checker);
+            const totals = judgeTotals([...unmatched, ...valid], removed, args.baseline !== undefined, checker);
+            const results = valid.map((result) => markAcceptedGrowth(result, totals));
+            const fleet = summarizeFleet(
+              [...unmatched, ...results].map(({ row }) => row),
+              totals,
             );
-            const fleet = summarizeFleet([...faults.map((fault) => buildErrorRow(fault.place, [fault])), ...rows]);
             // An invalid profile might have used the flags.
             if (fleet.totals.statuses.error === 0) await reportUnusedFlags({ ...args }, checker);
             if (args.baseline === undefined) return fleet;
-            const invalidProfiles = new Set(
-              rows.filter(({ status }) => status === 'error').map(({ profile }) => profile),
-            );
-            const compared = {
-              ...fleet,
-              ...(await collectChanges(
-                results,
-                results.map(({ subject }) => subject).filter(({ name }) => invalidProfiles.has(name)),
-                args,
-                checker,
-              )),
-            };
+            const compared = { ...fleet, ...(await collectChanges(results, removed, args.budgets, checker)) };
             return revision?.relabel(compared) ?? compared;
           },
           verdict: (fleet) => judgeFleet(fleet, args.format),
@@ -189,13 +187,26 @@ const listFiles = (subjects: readonly Subject[]): readonly string[] =>
  * yields an error row, so the search for them is skipped if there is no such row.
  */
 function dropPriceFiles(
-  rows: readonly FleetRow[],
+  results: readonly SubjectResult[],
   subjects: readonly Subject[],
   { sources, io }: Checker,
-): readonly FleetRow[] {
-  if (rows.every(({ status }) => status !== 'error')) return rows;
+): readonly SubjectResult[] {
+  if (results.every(({ row }) => row.status !== 'error')) return results;
   const priceFiles = new Set(listPriceFiles(listFiles(subjects), sources, io.cwd));
-  return rows.filter(({ profile }) => !priceFiles.has(profile));
+  return results.filter(({ row }) => !priceFiles.has(row.profile));
+}
+
+function judgeTotals(
+  results: readonly Pick<SubjectResult, 'row' | 'contributor'>[],
+  removed: Removals,
+  hasBaseline: boolean,
+  checker: Checker,
+): readonly TotalBudget[] {
+  const groups = groupContributors(checker.budgets.filter(limitsTotal), [
+    ...results.map(({ row, contributor }) => contributor ?? toUnknownContributor(row)),
+    ...[...removed].map(([name, counterpart]) => ({ base: readEarlierContribution(name, counterpart, checker) })),
+  ]);
+  return groups.map((group) => judgeTotal(group, hasBaseline, checker.row.policy));
 }
 
 /**
@@ -204,38 +215,39 @@ function dropPriceFiles(
  */
 async function collectChanges(
   results: readonly SubjectResult[],
-  invalidSubjects: readonly Subject[],
-  args: { readonly PROFILE?: readonly string[] | undefined; readonly budgets?: string | undefined },
+  removed: Removals,
+  budgetFile: string | undefined,
   checker: Checker,
 ): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected'>> {
-  const { directories, revision, find } = checker.baseline;
-  const removedFiles = listRemovals(args.PROFILE ?? [], checker);
+  const { directories, revision } = checker.baseline;
+  const invalid = results.filter(({ row }) => row.status === 'error');
   const changes = omitUndefined([
     ...results.map(({ change, row }) => change && { ...change, row }),
-    ...(await Promise.all(
-      removedFiles.map(async (name) => compareVersions(name, toVersion(await find(name)), undefined)),
-    )),
+    ...[...removed].map(([name, counterpart]) => compareVersions(name, toVersion(counterpart), undefined)),
   ]);
   const budgetChanges = [
-    ...compareBudgetFile(args.budgets, directories, revision, checker),
+    ...compareBudgetFile(budgetFile, directories, revision, checker),
     ...results.flatMap((result) => result.budgetChanges ?? []),
   ];
   const differs =
     budgetChanges.length > 0 ||
     changes.some(affectsPlan) ||
-    (await Promise.all(invalidSubjects.map((subject) => wasInvalid(subject, checker)))).includes(false) ||
-    removedFiles.some((name) => directories !== undefined && wasProfile(name, directories, checker.io.cwd));
+    (await Promise.all(invalid.map(({ subject }) => wasInvalid(subject, checker)))).includes(false) ||
+    removed.size > 0;
   const unselected = listUnselectedEdits(omitUndefined(results.map(({ evidence }) => evidence)));
   return { changes, budgetChanges, differs, unselected };
 }
 
-/** The files that exist only in the baseline directory and were not merely renamed. */
-function listRemovals(operands: readonly string[], { baseline, io }: Checker): readonly string[] {
-  if (baseline.directories === undefined) return [];
-  const renamedPaths = new Set(baseline.renames?.values());
-  return listRemovedFiles(baseline.directories, operands, io).filter(
-    (name) => !renamedPaths.has(resolve(io.cwd, name)),
-  );
+/** The profiles that exist only in the baseline directory and were not merely renamed, by file. */
+type Removals = ReadonlyMap<string, Counterpart>;
+
+async function readRemovals(operands: readonly string[], { baseline, io }: Checker): Promise<Removals> {
+  const { directories, renames, find } = baseline;
+  if (directories === undefined) return new Map();
+  const renamedPaths = new Set(renames?.values());
+  const files = listRemovedFiles(directories, operands, io).filter((name) => !renamedPaths.has(resolve(io.cwd, name)));
+  const removals = await Promise.all(files.map(async (name) => [name, await find(name)] as const));
+  return new Map(removals.filter(([name, { kind }]) => kind === 'plan' || wasProfile(name, directories, io.cwd)));
 }
 
 /** The maximum number of errors, and of failed profiles, that are listed on standard error. */
@@ -246,9 +258,10 @@ const maxListed = 20;
  * while some profiles cannot be planned. The text report already gives the reasons. Other formats are often redirected
  * to a file, so for them the reasons also go to standard error, where the CI log shows them.
  */
-function judgeFleet({ rows, totals }: Fleet, format: string | undefined): Verdict {
+function judgeFleet(fleet: Fleet, format: string | undefined): Verdict {
+  const rows = [...fleet.rows, ...listTotalRows(fleet)];
   const code =
-    totals.statuses.error > 0
+    fleet.totals.statuses.error > 0
       ? exitCodes.inputWrong
       : rows.every(({ passes }) => passes)
         ? exitCodes.fine
@@ -257,9 +270,8 @@ function judgeFleet({ rows, totals }: Fleet, format: string | undefined): Verdic
   const faults = rows.flatMap((row) => row.faults);
   const lines = faults.slice(0, maxListed).map(({ at, message }) => `${at}: ${message}`);
   const omittedCount = faults.length - lines.length;
-  const failedProfiles = rows
-    .filter(({ passes, status }) => !passes && status !== 'error')
-    .map(({ profile }) => profile);
+  const failed = rows.filter(({ passes, status }) => !passes && status !== 'error');
+  const failedProfiles = [...new Set(failed.map(({ profile }) => profile))];
   const list = failedProfiles.slice(0, maxListed).join(', ');
   const others = failedProfiles.length > maxListed ? ` and ${failedProfiles.length - maxListed} more` : '';
   const messages = [

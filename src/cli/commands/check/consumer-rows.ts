@@ -1,4 +1,5 @@
 // A consumer is planned with each producer and connector of its files, but it is one service, with one row.
+import type { Contributor } from '../../../gate/total-groups.ts';
 import type { BudgetChange, CheckedChange, FleetRow } from '../../../model/index.ts';
 import type { Evidence } from '../../../model/inputs.ts';
 import { groupBy } from '../../../report/group-by.ts';
@@ -7,6 +8,8 @@ import type { Subject } from './subjects.ts';
 export interface SubjectResult {
   readonly subject: Subject;
   readonly row: FleetRow;
+  /** Absent if the profile could not be planned. */
+  readonly contributor?: Contributor;
   readonly change?: CheckedChange | undefined;
   readonly budgetChanges?: readonly BudgetChange[];
   /**
