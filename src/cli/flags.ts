@@ -5,7 +5,13 @@ import { listFormatNames, type DocumentKind, formats } from './output/formats.ts
 import { failOnLevels, findingThresholds } from '../gate/fail-on.ts';
 import { type FlagValue, readSetArgument } from '../profile/index.ts';
 import { headlineIds } from '../model/index.ts';
-import { findShortName, type ShortNameId, type ShortNameRecord, shortNameRecords } from '../profile/short-names.ts';
+import {
+  findShortName,
+  resolveKey,
+  type ShortNameId,
+  type ShortNameRecord,
+  shortNameRecords,
+} from '../profile/short-names.ts';
 
 interface TextFlag extends Flag {
   readonly type: 'string';
@@ -102,13 +108,9 @@ export const workloadFlags = remainingFlags;
 /** The flags that add a cost estimate to a plan. */
 export const costFlags = { cost: costFlag, prices: pricesFlag };
 
-export type CostArguments = Partial<Record<keyof typeof costFlags, string | undefined>>;
-
-/** Converts `--cost` and `--prices` to profile values, for commands that apply them to several profiles. */
-export const readCostFlags = ({ cost, prices }: CostArguments): FlagValue[] => [
-  ...(cost === undefined ? [] : [{ flag: '--cost', path: 'cost.service', text: cost }]),
-  ...(prices === undefined ? [] : [{ flag: '--prices', path: 'cost.prices', text: prices }]),
-];
+/** Whether a value selects prices. Such values apply to both sides of a comparison, and all others to the new one. */
+export const selectsPrices = ({ path }: FlagValue): boolean =>
+  ['cost.service', 'cost.prices'].includes(resolveKey(path));
 
 /** The flags of `measure` that describe the dedup key. */
 export const keyFlags = inputFlags('Key', {
@@ -178,6 +180,13 @@ export const profileFlags = {
   ...setFlag,
 } as const satisfies Record<string, Flag>;
 
+/** The inputs of `plan`, for a command that compares or checks plans. Its help leaves most of them to that of `plan`. */
+export const comparedInputFlags = {
+  ...profileFlags,
+  ...mapValues(serviceFlags, (flag): TextFlag => ({ ...flag, hidden: true })),
+  ...costFlags,
+};
+
 /** The flags that control the random sampling of inputs that are given as ranges. */
 export const samplingFlags = {
   samples: {
@@ -202,7 +211,7 @@ export const budgetFlags = {
     type: 'string',
     array: true,
     group: 'Budgets',
-    describe: `A limit on ${headlineIds.join(', ')} or any metric. bill is the monthly bill, and cost is the part that deduplication adds. In check, totals.size and the like are sums over the profiles. Exits with 1 if it is not met. Repeatable.`,
+    describe: `A limit on ${headlineIds.join(', ')} or any metric. bill is the monthly bill, and cost is the part that deduplication adds. Exits with 1 if it is not met. Repeatable.`,
     example: 'size <= 50 GB',
   },
   budgets: {

@@ -1,6 +1,7 @@
 import { readProfile, readStandardInput } from '../../files/profile-files.ts';
 import { readSavedPlan } from '../../gate/index.ts';
 import { assessProtection, plan, type PlanOptions, type PlanSnapshot } from '../../model/index.ts';
+import type { Profile } from '../../model/inputs.ts';
 import {
   type FlagValue,
   InputError,
@@ -12,6 +13,7 @@ import {
 import { snapshotPlan, snapshotSavedPlan } from '../../report/plan/snapshot.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
 import type { Io } from '../io.ts';
+import { loadWithNativeSettings } from '../profile/native-settings.ts';
 import { rejectConflicts, requestSettings } from '../profile/settings-files.ts';
 
 /** What `diff` and `--baseline` take: the text of a profile or saved plan, or a preset. */
@@ -28,6 +30,21 @@ export interface OperandOptions {
    */
   readonly selectSettings: (request: ProfileRequest) => Promise<SettingsVariant | undefined>;
   readonly planning?: PlanOptions;
+  /** The input flags of the run, for the side that they change. They include the prices. */
+  readonly edits?: Edits | undefined;
+}
+
+export interface Edits {
+  readonly request: Pick<ProfileRequest, 'flags' | 'preset'>;
+  /** Receives the notes on how the flags were read. */
+  readonly onNote: (note: string) => void;
+}
+
+/** @throws InputError if `--preset` would replace the preset that an argument names. */
+export function rejectSecondPreset(named: string | undefined, given: string | undefined): void {
+  if (given === undefined || given === named) return;
+  const message = `cannot be combined with preset:${named}`;
+  throw new InputError([{ place: '--preset', given, message, expected: 'one preset for each plan' }]);
 }
 
 const presetPrefix = 'preset:';
@@ -46,18 +63,26 @@ export async function readOperandText(operand: string, io: Io): Promise<OperandT
  * @throws InputError if it is invalid, or is a plan in a format that this version does not know.
  */
 export async function parseOperand(text: OperandText, options: OperandOptions): Promise<PlanSnapshot> {
-  const { io, sources, prices, selectSettings, planning } = options;
+  const { io, sources, prices, selectSettings, planning, edits } = options;
   const { name } = text;
+  const load = async (request: ProfileRequest): Promise<Profile> =>
+    edits ? loadWithNativeSettings(request, sources, edits.onNote) : loadProfile(request, sources);
+  const common = { flags: prices, ...edits?.request, onDeprecation: io.deprecations.record };
   const reading = 'preset' in text ? undefined : readSavedPlan(text.text);
   if (reading === undefined) {
-    const written = 'preset' in text ? { preset: text.preset } : { profile: text };
-    const request = { ...written, flags: prices, onDeprecation: io.deprecations.record };
+    if ('preset' in text) rejectSecondPreset(text.preset, common.preset);
+    const request = { ...common, ...('preset' in text ? { preset: text.preset } : { profile: text }) };
     const variant = await selectSettings(request);
-    const profile = loadProfile({ ...request, ...requestSettings(variant) }, sources);
+    const profile = await load({ ...request, ...requestSettings(variant) });
     if (variant !== undefined) rejectConflicts(variant, profile);
     return snapshotPlan(name, plan(profile, planning));
   }
-  if (reading.ok) return reprice(snapshotSavedPlan(name, reading.document), options);
+  if (reading.ok) {
+    const saved = snapshotSavedPlan(name, reading.document);
+    return edits
+      ? snapshotPlan(name, plan(await load({ ...common, base: saved.profile }), planning))
+      : reprice(saved, options);
+  }
   const { message, expected } = reading;
   throw new InputError([
     { place: name, message, expected, example: 'dedup-planner plan service.yaml --format json --output plan.json' },

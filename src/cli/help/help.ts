@@ -71,7 +71,7 @@ export function renderCommandHelp(
   sink: OutputStream,
 ): string {
   const width = measureWidth(sink);
-  const flags = Object.entries(command.flags);
+  const flags = Object.entries(command.flags).filter(([, { hidden }]) => hidden !== true);
   const positionals = Object.entries(command.positionals);
   return joinSections([
     wrap(`Usage: dedup-planner ${line} [OPTIONS]`, width, 0),

@@ -21,7 +21,7 @@ export const commonFlags: Readonly<Partial<Record<CommandName, readonly string[]
   settings: ['table', 'write', 'format', 'fail-on'],
   observe: ['key', 'time', 'window', 'where', 'write', 'format'],
   check: ['budget', 'baseline', 'fail-on', 'from', 'format', 'output'],
-  diff: ['from', 'cost', 'format', 'output'],
+  diff: ['set', 'from', 'cost', 'format', 'output'],
   explain: ['preset', 'set', 'format'],
   solve: ['such-that', 'preset', 'set', 'format'],
   sweep: ['vary', 'steps', 'show', 'preset', 'set', 'format'],

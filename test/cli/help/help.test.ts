@@ -95,7 +95,9 @@ describe.each(Object.entries(commands))('%s --help', (name, { load }) => {
     const { code, stdout } = await runInMemory([name, '--help']);
     const { flags, examples } = await load();
     expect(code).toBe(0);
-    for (const flag of Object.keys(flags)) expect(stdout).toContain(`--${flag} `);
+    // The help of a command that takes the inputs of plan leaves their description to the help of plan.
+    const ofPlan = (await runInMemory(['plan', '--help'])).stdout;
+    for (const [flag, { hidden }] of Object.entries(flags)) expect(hidden ? ofPlan : stdout).toContain(`--${flag} `);
     for (const [line] of examples) expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`dedup-planner ${line}`);
   });
 

@@ -27,7 +27,7 @@ test.each([
   ['plan --effect emails', 'email'],
   ['plan --window 7 days', "--window '7 days'"],
   ['plan a.yaml --throughput 2000 msg/s', "--throughput '2000 msg/s'"],
-  ['check --throughput 5/s', '--set throughput=5/s'],
+  ['check --thruput 5/s', '--throughput'],
   ['plan --set outbox.instances=2', 'outbox.relays'],
   ['plan --set outbox.lock=none', 'outbox.claim'],
   ['plan --set outbox.pollInterval=5s', undefined],

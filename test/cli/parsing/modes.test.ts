@@ -110,7 +110,7 @@ test.each([
   ['sensitivity p.yaml --retry-rate 1%..2% --samples 100', ...prices],
   ['measure --store sqlite:a.db --rows 1000', '--set prices=prices.yaml', prices[1]],
   ['measure --store sqlite:a.db --rows 1000', '--jitter 0', '--jitter (needs --order ascending or time-ordered)'],
-  ['check app --from app', '--budget size<=1GB', '--budget (needs a profile, or --set throughput=RATE)'],
+  ['check app --from app', '--budget size<=1GB', '--budget (needs a profile, or --throughput)'],
   ['sweep p.yaml --vary window=1d,2d', '--window 3d', '--window (--vary sets this input)'],
   ['ddl p.yaml', '--no-delimiter', '--no-delimiter (the output is the same without it)'],
   ['ddl p.yaml --library masstransit', '--upgrade', '--upgrade (the output is the same without it)'],

@@ -19,12 +19,19 @@ import {
   type ProfileVersion,
 } from '../../../gate/index.ts';
 import { type FleetFinding, type FleetRow, type Plan, plan } from '../../../model/index.ts';
-import { type FlagValue, InputError, type ProfileSources, type ProfileText } from '../../../profile/index.ts';
+import {
+  type FlagValue,
+  InputError,
+  type ProfileRequest,
+  type ProfileSources,
+  type ProfileText,
+} from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
 import { type BaselineSource, markInvalid, renewCounterpart } from './baseline.ts';
 import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
+import { rejectSecondPreset } from '../../gate/operand.ts';
 import type { Io } from '../../io.ts';
 import type { IgnoredFlags } from '../../profile/ignored-flags.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
@@ -45,6 +52,7 @@ export interface Checker {
   readonly budgetParser: BudgetParser;
   readonly budgets: readonly Budget[];
   readonly flags: readonly FlagValue[];
+  readonly preset: string | undefined;
   /** Notes on how broker and client settings were interpreted. A set, because most profiles repeat the same notes. */
   readonly notes: Set<string>;
   readonly ignoredFlags: IgnoredFlags;
@@ -61,9 +69,7 @@ export async function checkSubject(subject: Subject, checker: Checker): Promise<
   const { name, member } = subject;
   try {
     const text = await readMember(member, checker.io);
-    const variants = member
-      ? await checker.configuration.listVariants({ flags: checker.flags, ...(text && { profile: text }) })
-      : [];
+    const variants = member ? await checker.configuration.listVariants(buildRequest(subject, text, checker)) : [];
     const configured = variants.map((variant) => ({
       ...subject,
       variant,
@@ -103,7 +109,8 @@ async function checkVariant(
 ): Promise<Omit<SubjectResult, 'subject'>> {
   const { name, member, variant, faults = [] } = subject;
   if (faults.length > 0) return { row: buildErrorRow(name, faults) };
-  if (member === undefined && !checker.flags.some(({ path }) => resolveKey(path) === 'workload.throughput')) {
+  const hasThroughput = checker.flags.some(({ path }) => resolveKey(path) === 'workload.throughput');
+  if (member === undefined && checker.preset === undefined && !hasThroughput) {
     const findings = (variant?.findings ?? []).map((finding) => judgeFinding(finding, checker.row));
     const before = checker.baseline.services?.get(name)?.variant;
     return { row: buildFindingsRow(name, findings), change: compareVersions(name, before, { findings }) };
@@ -161,18 +168,23 @@ export async function wasInvalid({ name, member, variant }: Subject, checker: Ch
 export const toVersion = (counterpart: Counterpart): ProfileVersion | undefined =>
   counterpart.kind === 'plan' ? counterpart : undefined;
 
-async function planSubject(
-  { member, variant }: Subject,
+function buildRequest(
+  { member }: Subject,
   text: ProfileText | undefined,
-  checker: Checker,
-): Promise<Plan> {
+  { flags, preset: given }: Checker,
+): ProfileRequest {
+  const preset = member?.kind === 'preset' ? member.name.slice('preset:'.length) : given;
+  rejectSecondPreset(preset, given);
+  return { flags, ...(text && { profile: text }), ...(preset !== undefined && { preset }) };
+}
+
+async function planSubject(subject: Subject, text: ProfileText | undefined, checker: Checker): Promise<Plan> {
+  const { variant } = subject;
   const profile = await loadWithNativeSettings(
     {
-      flags: checker.flags,
-      onDeprecation: checker.io.deprecations.record,
-      ...(text && { profile: text }),
+      ...buildRequest(subject, text, checker),
       ...requestSettings(variant),
-      ...(member?.kind === 'preset' && { preset: member.name.slice('preset:'.length) }),
+      onDeprecation: checker.io.deprecations.record,
     },
     checker.sources,
     (note) => checker.notes.add(note),

@@ -20,6 +20,7 @@ import { fillRounded, omitUndefined } from '../../../report/template.ts';
 import { holdsForeignText } from '../../output/signature.ts';
 import { printIgnored } from '../../parsing/modes.ts';
 import { IgnoredFlags } from '../../profile/ignored-flags.ts';
+import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Configuration } from '../../profile/settings-files.ts';
 import { compareBudgetFile } from './baseline-budgets.ts';
 import { listRemovedFiles, wasProfile } from './baseline-directory.ts';
@@ -30,7 +31,14 @@ import { type Checker, checkSubject, toVersion, wasInvalid } from './check-subje
 import type { SubjectResult } from './consumer-rows.ts';
 import { markAcceptedGrowth, readEarlierContribution, toUnknownContributor } from './contributors.ts';
 import { type Arguments, command } from '../../command.ts';
-import { budgetFlags, costFlags, gateFlag, fromFlag, readInputFlags, multiReportFlags, setFlag } from '../../flags.ts';
+import {
+  budgetFlags,
+  comparedInputFlags,
+  gateFlag,
+  readInputFlags,
+  multiReportFlags,
+  serviceFlags,
+} from '../../flags.ts';
 import { Progress } from '../../output/progress.ts';
 import { runReport } from '../../report-steps.ts';
 import { findSubjects, type Subject } from './subjects.ts';
@@ -51,9 +59,7 @@ export const check = command({
     },
   },
   flags: {
-    ...setFlag,
-    ...fromFlag,
-    ...costFlags,
+    ...comparedInputFlags,
     ...budgetFlags,
     ...multiReportFlags('check'),
     'fail-on': { ...gateFlag['fail-on'], example: 'warning', defaultDescription: checkLevel },
@@ -61,6 +67,7 @@ export const check = command({
   examples: [
     ['check services/', 'Check every profile in a directory'],
     ["check services/ --budget 'size <= 50 GB'", 'Fail if any service needs more than 50 GB'],
+    ["check services/ --budget 'totals.size <= 2 TB'", 'Fail if the services need more than 2 TB together'],
     [
       'check services/ --budgets budgets.yaml --baseline origin/main',
       'Show what changed since the main branch, and fail on a regression',
@@ -74,7 +81,8 @@ export const check = command({
   epilogue:
     'An unsafe profile, a failed budget, or a change that is less safe than --baseline exits with 1. A warning does so ' +
     'only with --fail-on warning. An invalid profile always exits with 2.\n\nWith --from, a file or directory that has ' +
-    'no profile is read as service configuration. To plan each queue as well, add --set throughput=RATE.',
+    'no profile is read as service configuration. To plan each queue as well, add --throughput.\n\nThe input options of ' +
+    'plan, such as --throughput 5000/s, apply to every checked profile, but not to --baseline.',
   run: (args, io) =>
     withRevision(args.baseline, '--baseline', io, (revision) =>
       runReport(
@@ -83,22 +91,18 @@ export const check = command({
           read: async (formats) => {
             const sources = createCachedSources(io.cwd, io.filesRead);
             const flags = readInputFlags(args);
+            const operands = listOperands(args);
             // Earlier reports, budget files and price files are not profiles, even if a directory or glob matches them.
             const nonProfileFiles = omitUndefined([
               ...(args.output ?? [])
                 .map((target) => target.slice(target.indexOf('=') + 1))
                 .filter((file) => !holdsForeignText(resolve(io.cwd, file))),
               args.budgets,
+              args.preset,
               flags.findLast(({ path }) => resolveKey(path) === 'cost.prices')?.text,
             ]);
             const configuration = new Configuration(args, io, sources);
-            const { subjects, faults } = await findSubjects(
-              args.PROFILE ?? [],
-              args.from,
-              configuration,
-              nonProfileFiles,
-              io,
-            );
+            const { subjects, faults } = await findSubjects(operands, args.from, configuration, nonProfileFiles, io);
             const budgetParser = new BudgetParser();
             const budgets = readBudgetArguments(budgetParser, args, io);
             const baseline = await openBaseline(
@@ -106,7 +110,7 @@ export const check = command({
                 operand: args.baseline,
                 revision,
                 profiles: listFiles(subjects),
-                operands: args.PROFILE ?? [],
+                operands,
                 flags,
                 planning: { comparison: false },
                 settings: args,
@@ -118,10 +122,11 @@ export const check = command({
               io,
               sources,
               budgetParser,
-              notes: new Set(describeSkipped(args.PROFILE ?? [], io.cwd)),
+              notes: new Set(describeSkipped(operands, io.cwd)),
               ignoredFlags: new IgnoredFlags(),
               budgets,
               flags,
+              preset: args.preset,
               baseline,
               configuration,
               printsNotes: args.baseline !== undefined || !formats.every((format) => withoutNotes.includes(format)),
@@ -165,18 +170,29 @@ export const check = command({
     ),
 });
 
+/** With nothing else to check, `--preset` names the profile, as in `plan`. */
+function listOperands({
+  PROFILE = [],
+  preset,
+  from,
+}: Pick<ProfileArguments, 'preset' | 'from'> & {
+  readonly PROFILE?: readonly string[] | undefined;
+}): readonly string[] {
+  return PROFILE.length === 0 && from === undefined && preset !== undefined ? [`preset:${preset}`] : PROFILE;
+}
+
 /** The formats that list only failures and warnings. */
 const withoutNotes = ['text', 'markdown', 'junit', 'github'];
 
 /** The flags that have no effect on a service whose settings are checked without a plan. */
-const planningFlags = ['set', 'cost', 'prices', 'budget', 'budgets'];
+const planningFlags = ['set', 'budget', 'budgets', ...Object.keys(serviceFlags)];
 
 async function reportUnusedFlags(args: Arguments, { configuration, ignoredFlags, io }: Checker): Promise<void> {
   await configuration.rejectUnusedTables();
   ignoredFlags.print(io);
   if (ignoredFlags.hasPlans) return;
   for (const name of planningFlags.filter((each) => args[each] !== undefined))
-    io.stderr.write(`${printIgnored(`--${name}`, 'needs a profile, or --set throughput=RATE')}\n`);
+    io.stderr.write(`${printIgnored(`--${name}`, 'needs a profile, or --throughput')}\n`);
 }
 
 const listFiles = (subjects: readonly Subject[]): readonly string[] =>

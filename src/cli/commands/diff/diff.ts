@@ -1,19 +1,27 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createCachedSources } from '../../../files/profile-files.ts';
+import { isInside } from '../../../files/repository.ts';
 import { designKey, diffPlans } from '../../../gate/index.ts';
 import { type DirectoryDiff, plan, type PlanSnapshot } from '../../../model/index.ts';
-import { type Fault, InputError, loadProfile } from '../../../profile/index.ts';
+import { type Fault, InputError } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import { labelSource } from '../../../tools/connections/database-url.ts';
 import { command, type Flags, type Positionals } from '../../command.ts';
 import { diffDirectories } from './diff-directories.ts';
-import { costFlags, fromFlag, fullFlag, type CostArguments, readCostFlags, reportFlags } from '../../flags.ts';
+import { comparedInputFlags, fullFlag, readInputFlags, reportFlags, selectsPrices } from '../../flags.ts';
 import type { Io } from '../../io.ts';
-import { type OperandOptions, type OperandText, parseOperand, readOperandText } from '../../gate/operand.ts';
+import {
+  type Edits,
+  type OperandOptions,
+  type OperandText,
+  parseOperand,
+  readOperandText,
+} from '../../gate/operand.ts';
 import type { Revision } from '../../gate/revision/revision.ts';
 import { mayBeRevision, withRevision } from '../../gate/revision/with-revision.ts';
 import { everyInput, IgnoredFlags } from '../../profile/ignored-flags.ts';
+import { loadWithNativeSettings } from '../../profile/native-settings.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
 import { Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import { runReport } from '../../report-steps.ts';
@@ -29,11 +37,11 @@ const positionals = {
   },
   HEAD: {
     type: 'string',
-    describe: 'The plan or directory to compare with BASE. With --from, defaults to BASE with those settings applied.',
+    describe: 'The plan or directory to compare with BASE. Defaults to BASE with the input options and --from applied.',
   },
 } as const satisfies Positionals;
 
-const sharedFlags = { ...fromFlag, ...costFlags, ...reportFlags('diff') };
+const sharedFlags = { ...comparedInputFlags, ...reportFlags('diff') };
 
 const flags = {
   ...sharedFlags,
@@ -62,10 +70,14 @@ export const diff = command({
   ],
   examples: [
     ['diff preset:payments-ledger service.yaml', 'Compare your profile with a preset'],
+    ['diff service.yaml --throughput 5000/s', 'Show the effect of another input'],
     ['diff main.json service.yaml --format markdown', 'Compare a saved plan with the current profile'],
     ['diff origin/main services', 'List the profiles that changed since a git revision'],
     ['diff service.yaml --from infra/', 'Find differences between a profile and the configuration files'],
   ],
+  epilogue:
+    'The input options of plan, such as --throughput, --set and --preset, apply to HEAD. With two arguments, --from, ' +
+    '--cost and --prices apply to both.',
   run: ({ BASE: operand, HEAD: head, ...others }, ownIo) =>
     withRevision(head === undefined ? undefined : operand, undefined, ownIo, (revision) => {
       const base = revision && head !== undefined ? openCounterpart(revision, head, ownIo) : operand;
@@ -73,7 +85,9 @@ export const diff = command({
       const args = { ...others, revision };
       if (base !== undefined && head !== undefined && isDirectory(base, io) && isDirectory(head, io)) {
         const read = (): Promise<DirectoryDiff> =>
-          readOperands(args, io, true, (parse) => diffDirectories(base, head, parse, io));
+          readOperands(args, io, true, (parse) =>
+            diffDirectories(base, head, (text) => parse(text, findSide(text.name, base, head, io)), io),
+          );
         return runReport(
           {
             document: 'changes',
@@ -103,8 +117,9 @@ export const diff = command({
     }),
 });
 
-type DiffArguments = CostArguments &
-  Pick<ProfileArguments, 'from' | 'table'> & { readonly revision: Revision | undefined };
+type DiffArguments = Omit<ProfileArguments, 'PROFILE'> & { readonly revision: Revision | undefined };
+
+type Side = keyof PlanPair;
 
 interface PlanPair {
   readonly base: PlanSnapshot;
@@ -113,6 +128,26 @@ interface PlanPair {
 
 const isDirectory = (operand: string, { cwd }: Io): boolean =>
   operand !== '-' && statSync(resolve(cwd, operand), { throwIfNoEntry: false })?.isDirectory() === true;
+
+/** Either directory can be inside the other, so a file belongs to the innermost one that has it. */
+function findSide(file: string, base: string, head: string, { cwd }: Io): Side {
+  const contains = (outer: string, inner: string): boolean => isInside(resolve(cwd, inner), resolve(cwd, outer));
+  return contains(head, file) && (!contains(base, file) || contains(base, head)) ? 'head' : 'base';
+}
+
+/** The inputs that apply only to HEAD. Undefined if there are none. */
+function readEdits(args: DiffArguments, io: Io): Edits | undefined {
+  const { preset } = args;
+  if (listEdits(args).length === 0) return undefined;
+  const notes = new Set<string>();
+  return {
+    request: { flags: readInputFlags(args), ...(preset !== undefined && { preset }) },
+    onNote: (note) => {
+      if (!notes.has(note)) io.stderr.write(`${note}\n`);
+      notes.add(note);
+    },
+  };
+}
 
 /** The file or directory in a revision to compare with HEAD: that of `REVISION:PATH`, or the one at the same path. */
 function openCounterpart(revision: Revision, head: string, { cwd }: Io): string {
@@ -142,7 +177,7 @@ async function readOperands<Result>(
   args: DiffArguments,
   io: Io,
   isDirectoryDiff: boolean,
-  read: (parse: (text: OperandText) => Promise<PlanSnapshot>) => Promise<Result>,
+  read: (parse: (text: OperandText, side: Side) => Promise<PlanSnapshot>) => Promise<Result>,
 ): Promise<Result> {
   const cached = createCachedSources(io.cwd, io.filesRead);
   const sources = args.revision?.wrapSources(cached) ?? cached;
@@ -152,7 +187,7 @@ async function readOperands<Result>(
   const options: OperandOptions = {
     io,
     sources,
-    prices: readCostFlags(args),
+    prices: readInputFlags(args).filter(selectsPrices),
     planning: isDirectoryDiff ? { comparison: false } : {},
     selectSettings: async (request) => {
       await args.revision?.prepare(request, sources);
@@ -163,9 +198,10 @@ async function readOperands<Result>(
     },
   };
   const ignoredFlags = new IgnoredFlags();
-  const result = await read(async (text) => {
-    const snapshot = await parseOperand(text, options);
-    if (options.prices.length > 0) ignoredFlags.add(snapshot.profile, everyInput);
+  const edits = readEdits(args, io);
+  const result = await read(async (text, side) => {
+    const snapshot = await parseOperand(text, side === 'head' ? { ...options, edits } : options);
+    if (edits ? side === 'head' : options.prices.length > 0) ignoredFlags.add(snapshot.profile, everyInput);
     return snapshot;
   });
   await configuration.rejectUnusedTables();
@@ -179,34 +215,54 @@ async function readPlans(
   args: DiffArguments,
   io: Io,
 ): Promise<PlanPair> {
+  if (base === undefined && args.preset !== undefined)
+    return readPlans(`preset:${args.preset}`, head, { ...args, preset: undefined }, io);
   if (base === undefined) throw new InputError([describeMissingArguments(true)]);
   const directory = [base, head].find((operand) => operand !== undefined && isDirectory(operand, io));
   if (directory !== undefined) throw new InputError([describeSingleDirectory(directory)]);
   if (base === '-' && head === '-') throw new InputError([doubleStdinError]);
   if (head !== undefined) {
     const plans = await readOperands(args, io, false, (parse) =>
-      readBoth([base, head], async (operand) => parse(await readOperandText(operand, io))),
+      readBoth([base, head], async (operand, side) => parse(await readOperandText(operand, io), side)),
     );
     if (args.from !== undefined && plans.base.savedBy !== undefined && plans.head.savedBy !== undefined)
       throw new InputError([savedPlansError]);
     return plans;
   }
-  if (args.from === undefined) throw new InputError([describeMissingArguments(false)]);
-  // Without HEAD, compare BASE as written against BASE with the `--from` settings applied on top.
+  const isEdited = listEdits(args).length > 0;
+  if (args.from === undefined && !isEdited) throw new InputError([describeMissingArguments(false)]);
+  // Without HEAD, compare BASE as written against BASE with the inputs and the `--from` settings applied on top.
   const text = await readOperandText(base, io);
-  const basePlan = await readOperands({ ...args, from: undefined, table: undefined }, io, false, (parse) =>
-    parse(text),
+  const plans = await readOperands(
+    { ...args, from: undefined, table: args.from ? undefined : args.table },
+    io,
+    false,
+    async (parse) => {
+      const written = await parse(text, 'base');
+      return { base: written, head: isEdited ? await parse(text, 'head') : written };
+    },
   );
+  const name = `${plans.base.name} with ${[...(args.from ?? []).map(labelSource), ...listEdits(args)].join(', ')}`;
+  if (args.from === undefined) return { ...plans, head: { ...plans.head, name } };
   const sources = createCachedSources(io.cwd, io.filesRead);
   // The systems that BASE names determine which settings apply. Only a saved JSON plan has `savedBy`.
   const baseRequest =
-    'preset' in text ? {} : basePlan.savedBy === undefined ? { profile: text } : { base: basePlan.profile };
+    'preset' in text ? {} : plans.base.savedBy === undefined ? { profile: text } : { base: plans.head.profile };
   const variant = await new Configuration(args, io, sources).selectVariant(baseRequest);
-  const profile = loadProfile({ ...requestSettings(variant), base: basePlan.profile }, sources);
+  // The flags are applied again, because they override the settings. Their notes are already printed.
+  const request = { ...requestSettings(variant), flags: readInputFlags(args), base: plans.head.profile };
+  const profile = await loadWithNativeSettings(request, sources, () => undefined);
   if (variant !== undefined) rejectConflicts(variant, profile);
-  const name = `${basePlan.name} with ${args.from.map(labelSource).join(', ')}`;
-  return { base: basePlan, head: snapshotPlan(name, plan(profile)) };
+  return { base: plans.base, head: snapshotPlan(name, plan(profile)) };
 }
+
+/** The inputs that apply only to HEAD, as they were typed. */
+const listEdits = (args: DiffArguments): readonly string[] => [
+  ...(args.preset === undefined ? [] : [`--preset ${args.preset}`]),
+  ...readInputFlags(args)
+    .filter((value) => !selectsPrices(value))
+    .map(({ flag, path, text }) => (flag === '--set' ? `--set ${path}=${text}` : `${flag} ${text}`)),
+];
 
 function judgeDirectories({ faults }: DirectoryDiff): Verdict {
   const [first] = faults;
@@ -218,9 +274,9 @@ function judgeDirectories({ faults }: DirectoryDiff): Verdict {
 /** Reads BASE and HEAD even if one of them fails, so that the errors of both are reported together. */
 async function readBoth(
   [base, head]: readonly [base: string, head: string],
-  read: (operand: string) => Promise<PlanSnapshot>,
+  read: (operand: string, side: Side) => Promise<PlanSnapshot>,
 ): Promise<PlanPair> {
-  const results = await Promise.allSettled([read(base), read(head)]);
+  const results = await Promise.allSettled([read(base, 'base'), read(head, 'head')]);
   const [first, second] = results;
   if (first.status === 'fulfilled' && second.status === 'fulfilled') return { base: first.value, head: second.value };
   const faults = results.flatMap((result) => {
