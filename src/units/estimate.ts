@@ -1,3 +1,4 @@
+import { printMoney } from './money.ts';
 import { printPartsTogether, type Quantity } from './print-exact.ts';
 import { chooseTimeUnit, type PrintedQuantity, printInParts, printSignificant, printWholeUnits } from './print.ts';
 import { rescaleSlowRates } from './slow-rate.ts';
@@ -127,8 +128,10 @@ export function printEstimates(values: readonly Estimate[]): PrintedQuantity[] {
   });
 }
 
-/** Prints one value as `printEstimates` does. */
+/** Prints one value as `printEstimates` does, but money as in a bill. */
 export const printEstimate = (value: number, unit: Unit): string =>
-  printEstimates([{ value, unit }])
-    .map((printed) => printed.number + printed.unit)
-    .join('');
+  unit === 'USD' && Number.isFinite(value)
+    ? printMoney(value)
+    : printEstimates([{ value, unit }])
+        .map((printed) => printed.number + printed.unit)
+        .join('');

@@ -8,6 +8,15 @@ export function printMoney(amount: number): string {
   return amount < 99.995 ? `$${amount.toFixed(2)}` : `$${printDecimal(toDecimal(Math.round(amount)))}`;
 }
 
+/** Amounts that are read together. They get more digits if `printMoney` would make two different ones look equal. */
+export function printMoneyAmong(amount: number, others: readonly number[]): string {
+  const isAmbiguous = others.some(
+    (other) => Math.abs(other - amount) > 1e-9 && printMoney(other) === printMoney(amount),
+  );
+  const digits = { minimumFractionDigits: 2, maximumFractionDigits: amount < 100 ? 4 : 2 };
+  return isAmbiguous && amount > 0 ? `$${amount.toLocaleString('en', digits)}` : printMoney(amount);
+}
+
 /** The amount that `printMoney` shows, so that a printed difference is that of the printed amounts. */
 export const roundMoney = (amount: number): number => Number(amount.toFixed(amount < 99.995 ? 2 : 0));
 

@@ -1,6 +1,6 @@
 import type { ResolvedInput } from '../../model/inputs.ts';
 import { isNegligible, printEstimate, type Unit } from '../../units/index.ts';
-import { printMoney } from '../../units/money.ts';
+import { printMoneyAmong } from '../../units/money.ts';
 import { type Amount, amountText, printAmounts } from '../content.ts';
 import { inputText, omitUndefined } from '../template.ts';
 
@@ -13,11 +13,12 @@ export function describeInput(input: ResolvedInput | undefined): string {
   return input.range === undefined ? inputText(input) : input.written;
 }
 
-/** Formats the old and new values together, with enough digits to show that they differ. */
-export function printBaseAndHead(base: number | undefined, head: number | undefined, unit: Unit | undefined): string[] {
-  const amounts = [base, head].map((value): Amount | undefined =>
-    value === undefined ? undefined : { value, unit: unit ?? '1' },
-  );
+/** Formats values that are compared, such as an old and a new one, with enough digits to show that they differ. */
+export function printCompared(values: readonly (number | undefined)[], unit: Unit = '1'): string[] {
+  const known = omitUndefined(values);
+  if (unit === 'USD')
+    return values.map((value) => (value === undefined ? missingValue : printMoneyAmong(value, known)));
+  const amounts = values.map((value): Amount | undefined => (value === undefined ? undefined : { value, unit }));
   const printed = printAmounts(omitUndefined(amounts));
   return amounts.map((amount) => (amount === undefined ? missingValue : amountText(amount, printed)));
 }
@@ -31,7 +32,7 @@ export const printRelative = (change: number): string => printSigned(Number(chan
 export function printSigned(value: number, unit: Unit): string {
   const size = Math.abs(value);
   if (isNegligible({ value, unit })) return '≈ 0';
-  return `${value < 0 ? '−' : '+'}${unit === 'USD' ? printMoney(size) : printEstimate(size, unit)}`;
+  return `${value < 0 ? '−' : '+'}${printEstimate(size, unit)}`;
 }
 
 /** The smallest relative change to report. Estimates have three significant digits, so a smaller one is noise. */

@@ -10,14 +10,7 @@ import {
 } from '../../model/index.ts';
 import { levels } from '../../model/inputs.ts';
 import type { Cell, TableColumn, ListItem, Section } from '../content.ts';
-import {
-  missingValue,
-  describeInput,
-  minRelativeChange,
-  printRelative,
-  printBaseAndHead,
-  printSigned,
-} from './cells.ts';
+import { missingValue, describeInput, minRelativeChange, printRelative, printCompared, printSigned } from './cells.ts';
 import { describeFinding } from '../fleet/remarks.ts';
 import { markdownSections } from '../markdown/blocks.ts';
 import { listAccepted } from '../sections/accepted.ts';
@@ -155,7 +148,7 @@ function reviewDiff(diff: PrintedDiff, withDesigns: boolean): Section[] {
 /** Whether a metric changed enough to show in a table. Smaller changes appear only in JSON. */
 function isVisible({ base, head, absolute, relative, unit = '1' }: FigureChange): boolean {
   if (relative !== undefined && Math.abs(relative) < 0.001) return false;
-  const [before, after] = printBaseAndHead(base, head, unit);
+  const [before, after] = printCompared([base, head], unit);
   return before !== after && (absolute === undefined || !isNegligible({ value: absolute, unit }));
 }
 
@@ -183,7 +176,7 @@ function figuresSection(title: string, changes: readonly FigureChange[]): Sectio
 }
 
 function figureRow({ label, unit, base, head, absolute, relative }: FigureChange): Cell[] {
-  const [before = missingValue, after = missingValue] = printBaseAndHead(base, head, unit);
+  const [before = missingValue, after = missingValue] = printCompared([base, head], unit);
   return [
     label,
     before,

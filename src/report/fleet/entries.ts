@@ -13,7 +13,7 @@ import { printPlace } from '../../gate/setting-edits.ts';
 import type { RuleId } from '../../generated/ids.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import { type Block, type Cell, joinSentences, noteHidden, plainText, type Section, type Text } from '../content.ts';
-import { describeInput, isNoticeable, printChange, printBaseAndHead } from '../diff/cells.ts';
+import { describeInput, isNoticeable, printChange, printCompared } from '../diff/cells.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { paragraph, omitUndefined } from '../template.ts';
 import { compareSides, describeStatus, listEdits, listNotes, tabulate, weighChange } from './changes.ts';
@@ -229,11 +229,12 @@ const totals = [
  */
 function compareGroup(group: Group<Changed>, maxItems: number): readonly Cell[][] {
   const [{ change, problems }] = group;
-  // If the only failure is a late duplicate and the guarantee is unchanged, rows on the guarantee would only repeat it.
+  // If the only failure is a late duplicate and the guarantee has no other change, rows on it would repeat the failure.
+  const [before, after] = [change.base, change.head].map((side) => side?.protection?.guarantee);
   const isRepeated =
     problems.length === 1 &&
     problems.some(({ lead }) => isLate(lead)) &&
-    change.base?.protection?.guarantee === change.head?.protection?.guarantee;
+    (before === after || (before === 'full' && after === 'partial'));
   const lines = compareSides(change, listPlanEdits(change), maxItems, !isRepeated);
   if (group.length === 1) return lines;
   const sums = totals.flatMap(([label, unit, read]): Cell[][] => {
@@ -241,7 +242,7 @@ function compareGroup(group: Group<Changed>, maxItems: number): readonly Cell[][
       group.reduce((sum, each) => sum + (read(each.change[side] ?? {}) ?? NaN), 0);
     const [base, head] = [add('base'), add('head')];
     return isNoticeable(base, head, unit)
-      ? [[label, ...printBaseAndHead(base, head, unit), printChange(base, head, unit)]]
+      ? [[label, ...printCompared([base, head], unit), printChange(base, head, unit)]]
       : [];
   });
   return [...lines, ...sums];

@@ -1,5 +1,6 @@
-import type { BudgetOutcome, BudgetVerdict, BudgetAmount } from '../../model/index.ts';
-import { amountText, type Cell, type ListItem, printAmounts, type Section, type TableColumn } from '../content.ts';
+import type { BudgetOutcome, BudgetVerdict } from '../../model/index.ts';
+import type { Cell, ListItem, Section, TableColumn } from '../content.ts';
+import { printCompared } from '../diff/cells.ts';
 
 /**
  * The label of each outcome. `unknown` means that the budget could not be evaluated, which counts as a failure. `new`
@@ -31,7 +32,7 @@ export function budgetsSection(budgets: readonly BudgetVerdict[]): Section | und
   const rows = inOrder.map((verdict): Cell[] => [
     { code: verdict.expression },
     labelOutcome(verdict),
-    ...numbersOf(verdict, withBaseline),
+    ...printMeasured(verdict).slice(0, withBaseline ? 3 : 2),
   ]);
   const notes = inOrder.flatMap(noteOf);
   const list = notes.length === 0 ? [] : [{ kind: 'list', items: notes } as const];
@@ -45,7 +46,7 @@ export const budgetSentence = (verdict: BudgetVerdict): string => `${verdict.exp
 
 export function describeResult(verdict: BudgetVerdict): string {
   const { message, reason, measured, limit, baseline } = verdict;
-  const [actualText, limitText, baselineText] = printMeasured([measured, limit, baseline]);
+  const [actualText, limitText, baselineText] = printMeasured(verdict);
   const numbers = [
     ...(measured === undefined ? [] : [`actual ${actualText}`]),
     ...(limit === undefined ? [] : [`limit ${limitText}`]),
@@ -57,16 +58,9 @@ export function describeResult(verdict: BudgetVerdict): string {
   return details.join('. ');
 }
 
-/** Formats the numbers of one budget together, so that a value just over its limit does not print like the limit. */
-function printMeasured(numbers: readonly (BudgetAmount | undefined)[]): string[] {
-  const amounts = numbers.map((number) => number && { value: number.value, unit: number.unit ?? '1' });
-  const printed = printAmounts(amounts.filter((amount) => amount !== undefined));
-  return amounts.map((amount) => (amount === undefined ? '–' : amountText(amount, printed)));
-}
-
-function numbersOf({ measured, limit, baseline }: BudgetVerdict, withBaseline: boolean): string[] {
-  return printMeasured([measured, limit, ...(withBaseline ? [baseline] : [])]);
-}
+/** The actual value, the limit and the baseline. A value just over its limit must not print like the limit. */
+const printMeasured = ({ measured, limit, baseline }: BudgetVerdict): string[] =>
+  printCompared([measured?.value, limit?.value, baseline?.value], measured?.unit);
 
 function labelOutcome({ outcome, level }: BudgetVerdict): string {
   const mark = outcomeLabels[outcome];
