@@ -157,6 +157,7 @@ export { toValues } from './capacity/cure.ts';
 export { roundCapacity } from './capacity/usual-values.ts';
 export { fullBatchesId } from './verdict/batches.ts';
 export { lateDuplicateRules } from './verdict/delays.ts';
+export { unsuitableRules } from './verdict/requirements.ts';
 export { findRequirements, listMainLimits, listOpenLimits } from './verdict/limits.ts';
 export { listObjections, rateRequirement, withFindings } from './verdict/verdict.ts';
 export type { Requirement, Verdict } from './results/verdict.ts';

@@ -119,10 +119,14 @@ const listIgnored = ({ passes = letsThrough({}) }: Design): readonly string[] =>
 export function summarizeProtection({ guarantee, risks, uncovered }: Protection): ProtectionSummary {
   const known = risks.flatMap(({ messages, unit }) => (unit === 'msg/day' ? (messages ?? []) : []));
   const brokenBy = [...new Set(risks.flatMap(({ failure }) => failure ?? []))];
+  // Duplicates that outlast the window are applied twice. They come in bursts, so their rate is unknown and not 0.
+  const isLate = uncovered.length > 0;
   return {
-    guarantee: brokenBy.length > 0 ? 'none' : guarantee,
+    guarantee: brokenBy.length > 0 ? 'none' : isLate && guarantee === 'full' ? 'partial' : guarantee,
     ...(brokenBy.length > 0 && { brokenBy }),
-    ...((known.length > 0 || risks.length === 0) && { atRisk: known.reduce((sum, each) => sum + each, 0) }),
-    ...(uncovered.length > 0 && { exceededWindow: Math.min(...uncovered.map(({ window }) => window)) }),
+    ...((known.length > 0 || (risks.length === 0 && !isLate)) && {
+      atRisk: known.reduce((sum, each) => sum + each, 0),
+    }),
+    ...(isLate && { exceededWindow: Math.min(...uncovered.map(({ window }) => window)) }),
   };
 }

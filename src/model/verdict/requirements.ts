@@ -41,7 +41,7 @@ const listNeeds = oncePerDesign((context: RuleContext, design): readonly Need[] 
  * Rules that report a design as unsuitable for the service. One such finding stands for all broken requirements of that
  * design, except those on capacity.
  */
-const unsuitable: ReadonlySet<string> = new Set<RuleId>([
+export const unsuitableRules: ReadonlySet<string> = new Set<RuleId>([
   'design.unsuitable',
   'effect.not-idempotent',
   'effect.second-unguarded',
@@ -70,7 +70,7 @@ function findReport(
   return (
     own.find(({ rule }) => rule === id) ??
     own.find(reports) ??
-    own.find(({ rule }) => (kind !== 'capacity' && unsuitable.has(rule)) || rule === requirementRule.id)
+    own.find(({ rule }) => (kind !== 'capacity' && unsuitableRules.has(rule)) || rule === requirementRule.id)
   );
 }
 

@@ -1,5 +1,6 @@
 import type { Fleet, FleetBudget, FleetFault, FleetFinding, FleetRow } from '../../model/index.ts';
 import { describeAcceptEntry } from '../fleet/remarks.ts';
+import { prepareProblems } from '../fleet/row-problems.ts';
 import { listTotalRows } from '../fleet/totals.ts';
 import { groupBy } from '../group-by.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
@@ -75,12 +76,13 @@ function escapeXml(text: string): string {
 
 /**
  * Renders the results of `check` as JUnit XML, with one suite per profile. A suite has a case for the profile itself,
- * which is an error if the profile is invalid, and a case for each budget, warning and failure. A finding that does not
- * fail the run under `--fail-on` is a passed case, with the finding's message as its output.
+ * which is an error if the profile is invalid, and a case for each budget and problem. A problem that does not
+ * fail the run under `--fail-on` is a passed case, with its message as the output.
  */
 export function renderFleetJunit(fleet: Fleet): string {
+  const listProblems = prepareProblems(fleet);
   return renderJunit('dedup-planner check', [
-    ...fleet.rows.map((row) => ({ name: row.profile, file: row.profile, cases: casesOf(row) })),
+    ...fleet.rows.map((row) => ({ name: row.profile, file: row.profile, cases: casesOf(row, listProblems(row)) })),
     ...groupBy(listTotalRows(fleet), ({ profile }) => profile).map((rows) => ({
       name: rows[0].profile,
       cases: rows.flatMap(({ budgets }) => budgets.map(budgetCase)),
@@ -88,13 +90,16 @@ export function renderFleetJunit(fleet: Fleet): string {
   ]);
 }
 
-function casesOf({ faults, budgets, findings, accepted = [], ignoredQueues }: FleetRow): JunitCase[] {
+function casesOf(
+  { faults, budgets, accepted = [], ignoredQueues }: FleetRow,
+  problems: readonly FleetFinding[],
+): JunitCase[] {
   return [
     faults.length > 0
       ? { name: 'profile', outcome: 'error', type: 'input', text: faults.map(faultText).join('\n') }
       : { name: 'profile', outcome: 'passed', type: 'input' },
     ...budgets.map(budgetCase),
-    ...findings.filter(({ level }) => level !== 'info').map(findingCase),
+    ...problems.map(findingCase),
     ...describeIgnoredQueues(ignoredQueues).map((text): JunitCase => ({
       name: 'ignored queues',
       outcome: 'passed',

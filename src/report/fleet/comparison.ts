@@ -4,7 +4,7 @@ import { isBroken } from '../sections/budgets.ts';
 import { paragraph, omitUndefined } from '../template.ts';
 import { reviewBudgets } from './budget-changes.ts';
 import { listChanged, remarkOnBudget, reviewEdits } from './entries.ts';
-import { mergeRemarks, type ProfileRemark } from './groups.ts';
+import { listRules, mergeRemarks, mergeRestated, type ProfileRemark } from './groups.ts';
 import { describeAcceptEntry, describeFault, describeFinding, type ReportLimits, remarksSection } from './remarks.ts';
 import { needsReview, totalsSection } from './totals.ts';
 
@@ -35,9 +35,9 @@ export function reviewComparison(
     remarksSection(title, mergeRemarks(rows.flatMap(read)), limits.remarks);
   // The findings and broken budgets that are not reported as changes. `refused` is true for those that fail the run.
   const listOthers = (row: FleetRow, refused: boolean): readonly ProfileRemark[] => [
-    ...row.findings
-      .filter((each) => each.refused === refused && each.level !== 'info' && !shown.has(each))
-      .map((each) => remarkOnFinding(row.profile, each)),
+    ...mergeRestated(
+      row.findings.filter((each) => each.refused === refused && each.level !== 'info' && !shown.has(each)),
+    ).map((group) => ({ ...remarkOnFinding(row.profile, group[0]), about: listRules(group) })),
     ...listBudgets(row, 'Failed budget', (each) => each.refused === refused && isBroken(each) && !changes.has(row)),
   ];
   const listAccepted = (row: FleetRow, isUsed: boolean): readonly ProfileRemark[] =>

@@ -46,8 +46,16 @@ const columns: readonly Column[] = [
         .map((entry) => entry.join(': '))
         .join('; '),
   ],
-  ['guarantee', ({ protection }) => protection?.guarantee],
-  ['atRisk [msg/day]', ({ protection }) => protection?.atRisk],
+  // A profile can be unsafe for a reason that these two do not measure, such as an overloaded store.
+  [
+    'guarantee',
+    ({ protection, summary }) =>
+      protection?.guarantee === 'full' && summary.findings.failure > 0 ? undefined : protection?.guarantee,
+  ],
+  [
+    'atRisk [msg/day]',
+    ({ protection, summary }) => (protection?.atRisk === 0 && summary.safe === false ? undefined : protection?.atRisk),
+  ],
   ['findings.failure', ({ findings }) => findings.filter(({ level }) => level === 'failure').length],
   ['findings.warning', ({ findings }) => findings.filter(({ level }) => level === 'warning').length],
   ['findings.info', ({ findings }) => findings.filter(({ level }) => level === 'info').length],

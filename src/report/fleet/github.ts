@@ -1,9 +1,7 @@
 import type { Fleet, FleetFinding, FleetRow, FilePlace } from '../../model/index.ts';
 import { budgetSentence, isBroken } from '../sections/budgets.ts';
 import { stripControlCharacters } from '../text/wrap.ts';
-import { joinSentences, plainText } from '../content.ts';
-import { listChanged } from './entries.ts';
-import type { Problem } from './problems.ts';
+import { prepareProblems } from './row-problems.ts';
 import { describeAcceptEntry } from './remarks.ts';
 import { listTotalRows } from './totals.ts';
 import { describeVerdict } from './verdict.ts';
@@ -22,10 +20,8 @@ interface Annotation {
  * annotations. Errors come first, then warnings, then notices, because GitHub shows only the first of many.
  */
 export function renderFleetGithub(fleet: Fleet): string {
-  const byRow = new Map(listChanged(fleet).map(({ row, problems }) => [row, problems]));
-  const annotations = [...fleet.rows, ...listTotalRows(fleet)].flatMap((row) =>
-    annotationsOf(row, byRow.get(row) ?? []),
-  );
+  const listProblems = prepareProblems(fleet);
+  const annotations = [...fleet.rows, ...listTotalRows(fleet)].flatMap((row) => annotationsOf(row, listProblems(row)));
   const errors = annotations.filter(({ command }) => command === 'error');
   const warnings = annotations.filter(({ command }) => command === 'warning');
   const notices = annotations.filter(({ command }) => command === 'notice');
@@ -33,22 +29,12 @@ export function renderFleetGithub(fleet: Fleet): string {
   return `${[...[...errors, ...warnings, ...notices].map(printWorkflowCommand), summary].join('\n')}\n`;
 }
 
-/**
- * The annotations for one profile. `refused` marks a finding or budget that fails the run. Each of `problems` groups
- * the findings that have one cause, and becomes a single annotation at its main finding, `lead`. Its `waiver` says how
- * to let the check pass without a fix.
- */
+/** The annotations for one profile. `refused` marks a problem or budget that fails the run. */
 function annotationsOf(
-  { profile, faults, budgets, findings, accepted = [], ignoredQueues }: FleetRow,
-  problems: readonly Problem[],
+  { profile, faults, budgets, accepted = [], ignoredQueues }: FleetRow,
+  problems: readonly FleetFinding[],
 ): Annotation[] {
   const wholeFile: FilePlace = { file: profile };
-  const annotate = ({ rule, message, place, refused }: FleetFinding): Annotation => ({
-    command: refused ? 'error' : 'warning',
-    title: `dedup-planner: ${rule}`,
-    place: place ?? wholeFile,
-    text: message,
-  });
   return [
     ...faults.map(({ at, message, place }): Annotation => ({
       command: 'error',
@@ -62,16 +48,12 @@ function annotationsOf(
       place: budget.place ?? wholeFile,
       text: budgetSentence(budget),
     })),
-    ...problems.map(({ lead, findings: all, message, fix, waiver }) =>
-      annotate({
-        ...lead,
-        refused: all.some(({ refused }) => refused),
-        message: plainText(joinSentences([message, fix, waiver])).trim(),
-      }),
-    ),
-    ...findings
-      .filter((finding) => finding.level !== 'info' && !problems.some((problem) => problem.findings.includes(finding)))
-      .map(annotate),
+    ...problems.map(({ rule, message, place, refused }): Annotation => ({
+      command: refused ? 'error' : 'warning',
+      title: `dedup-planner: ${rule}`,
+      place: place ?? wholeFile,
+      text: message,
+    })),
     ...describeIgnoredQueues(ignoredQueues).map((text): Annotation => ({
       command: 'notice',
       title: 'dedup-planner: ignored queues',

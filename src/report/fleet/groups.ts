@@ -1,5 +1,6 @@
 // Merges the list items ("remarks") that several profiles have in common, for the report of `check`.
-import { groupBy } from '../group-by.ts';
+import { type FleetFinding, isOfRule, unsuitableRules } from '../../model/index.ts';
+import { type Group, groupBy } from '../group-by.ts';
 import { type Remark, shorten } from './remarks.ts';
 
 export function listNames(names: readonly string[], most = 3): string {
@@ -7,6 +8,16 @@ export function listNames(names: readonly string[], most = 3): string {
   const shown = all.slice(0, most).map(shorten).join(', ');
   return all.length > most ? `${shown} and ${(all.length - most).toLocaleString('en')} more` : shown;
 }
+
+/** Groups `design.unsuitable` with the findings that only give another reason for it. Other findings stay alone. */
+export function mergeRestated(findings: readonly FleetFinding[]): readonly Group<FleetFinding>[] {
+  const general = findings.find((finding) => isOfRule(finding, 'design.unsuitable'));
+  return groupBy(findings, (finding) =>
+    findings.indexOf(general?.level === finding.level && unsuitableRules.has(finding.rule) ? general : finding),
+  );
+}
+
+export const listRules = (findings: readonly FleetFinding[]): string => findings.map(({ rule }) => rule).join(', ');
 
 /** A remark about one profile. Remarks with the same label (`about`) and `key` describe the same issue. */
 export interface ProfileRemark extends Remark {

@@ -8,16 +8,15 @@ import { listNames, type ProfileRemark } from './groups.ts';
 
 export function describeGuarantee({ guarantee, brokenBy, exceededWindow }: ProtectionSummary): string {
   if (brokenBy !== undefined) return 'broken by a failure';
-  return exceededWindow === undefined
-    ? guaranteeWords[guarantee]
-    : `${guaranteeWords[guarantee]}; misses duplicates after ${printEstimate(exceededWindow, 's')}`;
+  if (exceededWindow === undefined) return guaranteeWords[guarantee];
+  const late = `misses duplicates after ${printEstimate(exceededWindow, 's')}`;
+  return guarantee === 'partial' ? late : `${guaranteeWords[guarantee]}; ${late}`;
 }
 
-/** Late duplicates come in bursts, so they have no daily rate, and "none" would hide them. */
+/** Late duplicates come in bursts, so they have no daily rate. */
 export function describeAtRisk({ atRisk, exceededWindow }: ProtectionSummary): string {
-  if (atRisk === undefined) return 'unknown';
-  if (atRisk > 0) return printEstimate(atRisk, 'msg/day');
-  return exceededWindow === undefined ? 'none' : 'late duplicates';
+  if (atRisk === undefined) return exceededWindow === undefined ? 'unknown' : 'late duplicates';
+  return atRisk > 0 ? printEstimate(atRisk, 'msg/day') : 'none';
 }
 
 /**
@@ -30,23 +29,18 @@ export function describeUnpinned({ unpinned = [], printed }: FleetRow): string |
   return `This checks ${subject}, which may not be what you run. Set ${unpinned.map((path) => nameKey(path)).join(' and ')} in the profile.`;
 }
 
-/** A full guarantee is the usual case, and needs no remark. */
-export function remarkOnGuarantee({ profile, subject = profile, protection }: FleetRow): readonly ProfileRemark[] {
-  if (
-    protection === undefined ||
-    (protection.guarantee === 'full' && !protection.atRisk && protection.exceededWindow === undefined)
-  )
-    return [];
+/** A full guarantee is the usual case and needs no remark. Nor does a profile whose failure is reported. */
+export function remarkOnGuarantee({
+  profile,
+  subject = profile,
+  protection,
+  findings,
+}: FleetRow): readonly ProfileRemark[] {
+  if (protection === undefined || findings.some(({ level }) => level === 'failure')) return [];
+  if (protection.guarantee === 'full' && !protection.atRisk) return [];
   const key = describeGuarantee(protection);
-  const risk = protection.atRisk === 0 ? '' : ` At risk: ${describeAtRisk(protection)}.`;
-  return [
-    {
-      profile: subject,
-      key,
-      about: 'Guarantee',
-      text: `${sentenceCase(key)}.${risk}`,
-    },
-  ];
+  const risk = protection.atRisk ? ` At risk: ${describeAtRisk(protection)}.` : '';
+  return [{ profile: subject, key, about: 'Guarantee', text: `${sentenceCase(key)}.${risk}` }];
 }
 
 export function noteRecommended(rows: readonly FleetRow[]): readonly Block[] {

@@ -8,7 +8,7 @@ import { mayAllowMore } from './budget-changes.ts';
 import { compareDesigns } from './changes.ts';
 import { isMetWithNote, isNew, noChanges, noteUnselected, remarkOnFinding, reviewComparison } from './comparison.ts';
 import { groupBy } from '../group-by.ts';
-import { mergeRemarks, type ProfileRemark } from './groups.ts';
+import { listRules, mergeRemarks, mergeRestated, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
 import {
   describeAcceptEntry,
@@ -16,6 +16,7 @@ import {
   describeFinding,
   type ReportLimits,
   fitComment,
+  listRemarks,
   type Remark,
   remarksSection,
   terminalLimits,
@@ -42,18 +43,15 @@ function reviewFleet(fleet: Fleet, extent: ReportLimits): Section[] {
       totalBudgets.filter((each) => changes === undefined || !needsReview(each)),
       extent.remarks,
     ),
-    scopeSection(
-      rows.filter((row) => !changed.has(row)),
-      extent,
-    ),
+    scopeSection(fleet, extent, changed),
     list('Limited guarantees', mergeRemarks(rows.flatMap(remarkOnGuarantee))),
   ]);
   if (changes !== undefined) {
     const { main, rest } = reviewComparison(fleet, extent);
-    const blocks = [...overview, ...rest].flatMap((part): Block[] => [
-      { kind: 'heading', text: part.title },
-      ...part.blocks,
-    ]);
+    // The table of profiles comes first, under the title of the whole section.
+    const blocks = [...overview, ...rest].flatMap((part, at): readonly Block[] =>
+      at === 0 ? part.blocks : [{ kind: 'heading', text: part.title }, ...part.blocks],
+    );
     return [...main, ...ignoredSection(rows, extent), { title: 'All profiles', blocks, reference: true }];
   }
   const invalid = list(
@@ -81,8 +79,17 @@ function ignoredSection(rows: readonly FleetRow[], { remarks: maxItems }: Report
   return omitUndefined([remarksSection('Ignored queues', mergeRemarks(distinct), maxItems)]);
 }
 
-const scopeSection = (rows: readonly FleetRow[], { profiles, remarks }: ReportLimits): Section | undefined =>
-  remarksSection('Gated', listScopes(rows), Math.max(profiles, remarks));
+/** Says nothing if no profile has configuration files. A changed profile has this in its own entry. */
+function scopeSection(
+  { rows }: Fleet,
+  { profiles, remarks }: ReportLimits,
+  changed?: ReadonlySet<unknown>,
+): Section | undefined {
+  const listed = rows.filter((row) => row.printed !== undefined && changed?.has(row) !== true);
+  if (listed.length === 0 || rows.every(({ gated }) => gated === undefined)) return undefined;
+  const blocks = listRemarks(listScopes(listed), Math.max(profiles, remarks));
+  return { title: `Gated (${listed.length.toLocaleString('en')})`, blocks };
+}
 
 const movesTotals = ({ base, head }: ProfileChange): boolean => compareDesigns(base, head, false).length > 0;
 
@@ -115,19 +122,17 @@ const listWarnings = ({ profile, subject = profile, findings }: FleetRow): reado
 function listFailures(rows: readonly FleetRow[]): Remark[] {
   const isSingle = rows.length === 1;
   return rows.flatMap(({ profile, subject = profile, findings }) =>
-    findings
-      .filter(({ level, refused }) => refused || level === 'failure')
-      .map((finding) => ({
-        about: isSingle ? finding.rule : `${subject} ${finding.rule}`,
-        text: describeFinding(finding),
-      })),
+    mergeRestated(findings.filter(({ level, refused }) => refused || level === 'failure')).map((group) => ({
+      about: isSingle ? listRules(group) : `${subject} ${listRules(group)}`,
+      text: describeFinding(group[0]),
+    })),
   );
 }
 
 function listBudgets(rows: readonly FleetRow[], predicate: (budget: FleetBudget) => boolean): Remark[] {
-  return rows.flatMap(({ profile, budgets }) =>
+  return rows.flatMap(({ profile, subject = profile, budgets }) =>
     budgets.filter(predicate).map((budget) => ({
-      about: profile,
+      about: subject,
       text: `${budget.level === 'warning' ? '(warning) ' : ''}${budgetSentence(budget)}`,
     })),
   );
@@ -158,7 +163,7 @@ export function renderFleetMarkdown(fleet: Fleet): string {
       ? omitUndefined([
           noChanges,
           noteUnselected(fleet, extent),
-          scopeSection(fleet.rows, extent),
+          scopeSection(fleet, extent),
           ...ignoredSection(fleet.rows, extent),
         ])
       : reviewFleet(fleet, extent),

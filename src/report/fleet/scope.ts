@@ -34,7 +34,7 @@ export const remarkOnScope = (row: FleetRow): ProfileRemark => ({
 
 /** One remark for each profile with configuration files, and one for all the others. */
 export function listScopes(rows: readonly FleetRow[]): readonly Remark[] {
-  const bare = rows.filter(({ gated, printed }) => gated === undefined && printed !== undefined);
+  const bare = rows.filter(({ gated }) => gated === undefined);
   return [
     ...rows.flatMap((row) => (row.gated ? { about: row.subject ?? row.profile, text: describeScope(row) } : [])),
     ...bare

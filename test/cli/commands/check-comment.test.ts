@@ -118,15 +118,17 @@ describe('the cause of a failed check', () => {
     expect((await judge(readInputs(accept(...rules)))).code, comment).toBe(0);
   });
 
-  it('appears once in text, Markdown and GitHub output, and with every finding in JSON, JUnit and SARIF', async () => {
+  it('appears once in text, Markdown and GitHub output, and with every finding in JSON and SARIF', async () => {
     const read = async (format: string): Promise<string> =>
       (await check(withLine(), withProfile(service.replace('30 d', '1 h')), format)).stdout;
     for (const format of ['markdown', 'text', 'github']) {
       const report = await read(format);
       expect(report.match(/no longer covered|too short|is retained in full/g), format).toEqual(['no longer covered']);
     }
-    for (const format of ['json', 'junit', 'sarif'])
-      expect(await read(format)).toMatch(/no longer covered.*too short/s);
+    expect((await read('junit')).match(/<failure .*?>/g)).toEqual([
+      expect.stringMatching(/no longer covered.*Fix: set window/),
+    ]);
+    for (const format of ['json', 'sarif']) expect(await read(format)).toMatch(/no longer covered.*too short/s);
     expect((await read('markdown')).match(/<details>/g)).toHaveLength(1);
   });
 });
@@ -155,10 +157,9 @@ describe('the pull request comment', () => {
     expect(comment).not.toMatch(/@team|\[\d+\]/);
   });
 
-  it('only gives the verdict and what was gated if nothing differs', async () => {
+  it('only gives the verdict if nothing differs', async () => {
     expect((await check({}, {})).stdout).toBe(
-      '## Deduplication check: 1 passed\n\nNo plan differs from the baseline.\n\n### Gated (1)\n\n' +
-        '- **services/other.yaml:** only the profile, which names no configuration files.\n',
+      '## Deduplication check: 1 passed\n\nNo plan differs from the baseline.\n',
     );
   });
 

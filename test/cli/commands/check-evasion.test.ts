@@ -83,7 +83,7 @@ describe('a lower impact', () => {
 
   it('does not excuse a weaker design', async () => {
     const { code, text, rules, changes } = await edit(refunds, unprotected);
-    expect(text).toMatch(/at-least-once, no dedup.*No protection/);
+    expect(text).toMatch(/at-least-once, no dedup.*guarantee applied once no protection/);
     expect([code, rules]).toEqual([1, ['baseline.weaker-guarantee']]);
     expect(changes?.[0]?.head?.protection?.guarantee).toBe('none');
     expect((await edit(refunds, unprotected + accept('baseline.weaker-guarantee'))).code).toBe(0);

@@ -121,7 +121,7 @@ describe('a change fails', () => {
     expect(read('github')).toMatch(
       /^::error file=services\/a.yaml,line=\d+,.*baseline.weaker-guarantee::The guarantee/,
     );
-    expect(read('junit')).toContain(`<failure type="${weaker}" message="failure: ${words}"`);
+    expect(read('junit')).toContain(`<failure type="${weaker}" message="failure: ${words} Fix: `);
     expect(JSON.parse(read('sarif'))).toHaveProperty(
       'runs.0.results.0',
       expect.objectContaining({ ruleId: weaker, level: 'error' }),
