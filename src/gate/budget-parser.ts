@@ -17,12 +17,8 @@ export class BudgetParser {
   readonly #parse = createBudgetReader();
 
   /** @throws InputError listing every invalid budget. */
-  parseProfile(profile: Profile, _text?: ProfileText): readonly Budget[] {
+  parseProfile(profile: Profile): readonly Budget[] {
     return this.parseStatements(listStatements(profile.inputs.get('budgets')));
-  }
-
-  parseProfileWithLines(profile: Profile, _text?: ProfileText): readonly Budget[] {
-    return this.parseProfile(profile);
   }
 
   /** @throws InputError listing every invalid budget. */

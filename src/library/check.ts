@@ -51,7 +51,7 @@ export async function check(
     })),
   );
   const base = baseline === undefined ? undefined : renewBaseline(readPlanSource('baseline', baseline), plan.profile);
-  const all = omitTotals([...given, ...parser.parseProfile(plan.profile, undefined)]);
+  const all = omitTotals([...given, ...parser.parseProfile(plan.profile)]);
   const judged = judgeWithFixes(plan, all, base === undefined ? noBaseline : { kind: 'plan', ...base });
   const options = { policy, fill: fillRounded };
   const { profileDocument } = await import('../report/fleet/csv-json.ts');

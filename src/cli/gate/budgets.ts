@@ -63,16 +63,19 @@ export async function prepareBudgetCheck(
   const { PROFILE: file, baseline: operand } = args;
   const text = file === undefined || file === '-' ? undefined : readProfile(file, io.cwd, io.filesRead);
   const budgetParser = new BudgetParser();
-  const budgets = [
-    ...readBudgetArguments(budgetParser, args, io),
-    ...budgetParser.parseProfileWithLines(profile, text),
-  ];
+  const budgets = [...readBudgetArguments(budgetParser, args, io), ...budgetParser.parseProfile(profile)];
   for (const { expression } of budgets.filter((each) => limitsTotal(each) && each.origin.kind === 'flag'))
     io.stderr.write(`Not checked: ${expression} (only the check command judges a total).\n`);
   const request = { operand, profiles: text === undefined ? [] : [text.name], flags: readInputFlags(args) };
   const counterpart = await withRevision(operand, '--baseline', io, async (revision) => {
-    const { find } = await openBaseline({ ...request, revision }, io, profileSources(io.cwd, io.filesRead));
+    const { find, borrowed = [] } = await openBaseline(
+      { ...request, revision },
+      io,
+      profileSources(io.cwd, io.filesRead),
+    );
     const found = await find(text?.name);
+    for (const each of borrowed)
+      io.stderr.write(`Not compared: ${each} (git ignores it, so both sides use this version).\n`);
     return revision?.relabel(found) ?? found;
   });
   const baseline = renewCounterpart(counterpart, profile);

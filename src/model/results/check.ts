@@ -198,6 +198,8 @@ export interface Fleet {
   readonly differs?: boolean;
   /** Edited configuration files that belong to an environment that no profile selects. */
   readonly unselected?: readonly string[];
+  /** The files under `extends` that git ignores, which both sides take from the working tree. */
+  readonly borrowed?: readonly string[];
 }
 
 /** The result of `diff` for two directories. */

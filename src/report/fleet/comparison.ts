@@ -10,10 +10,19 @@ import { needsReview, totalsSection } from './totals.ts';
 
 export const noChanges: Section = { title: '', blocks: [paragraph('No plan differs from the baseline.')] };
 
-export const noteUnselected = ({ unselected = [] }: Fleet, { remarks }: ReportLimits): Section | undefined =>
+export const noteUnchecked = (
+  { unselected = [], borrowed = [] }: Fleet,
+  { remarks }: ReportLimits,
+): Section | undefined =>
   remarksSection(
     'Not checked',
-    unselected.map((about) => ({ about, text: 'It was edited, but no profile selects its environment.' })),
+    [
+      ...unselected.map((about) => ({ about, text: 'It was edited, but no profile selects its environment.' })),
+      ...borrowed.map((about) => ({
+        about,
+        text: 'Git ignores it, so both sides use the version in the working tree.',
+      })),
+    ],
     remarks,
   );
 
@@ -70,7 +79,7 @@ export function reviewComparison(
     main: omitUndefined([
       totalsSection(totalBudgets.filter(needsReview), limits.remarks),
       ...(changeSections.length === 0 ? [noChanges] : changeSections),
-      noteUnselected(fleet, limits),
+      noteUnchecked(fleet, limits),
       list(failsNewBudget ? 'Other failures' : 'Existing failures', (row) => listOthers(row, true)),
       list('Unused entries under accept', (row) => (changes.has(row) ? listAccepted(row, false) : [])),
     ]),

@@ -6,7 +6,7 @@ import { renderSections } from '../text/blocks.ts';
 import type { Layout } from '../text/wrap.ts';
 import { mayAllowMore } from './budget-changes.ts';
 import { compareDesigns } from './changes.ts';
-import { isMetWithNote, isNew, noChanges, noteUnselected, remarkOnFinding, reviewComparison } from './comparison.ts';
+import { isMetWithNote, isNew, noChanges, noteUnchecked, remarkOnFinding, reviewComparison } from './comparison.ts';
 import { groupBy } from '../group-by.ts';
 import { listRules, mergeRemarks, mergeRestated, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
@@ -162,7 +162,7 @@ export function renderFleetMarkdown(fleet: Fleet): string {
     isQuiet
       ? omitUndefined([
           noChanges,
-          noteUnselected(fleet, extent),
+          noteUnchecked(fleet, extent),
           scopeSection(fleet, extent),
           ...ignoredSection(fleet.rows, extent),
         ])

@@ -3,6 +3,7 @@ import type { Counterpart } from '../../../gate/index.ts';
 import { InputError, type ProfileSources } from '../../../profile/index.ts';
 import { resolveKey } from '../../../profile/short-names.ts';
 import type { SettingsVariant } from '../../../tools/settings/index.ts';
+import { selectsPrices } from '../../flags.ts';
 import { type OperandOptions, type OperandText, parseOperand } from '../../gate/operand.ts';
 import type { Io } from '../../io.ts';
 import type { Configuration } from '../../profile/settings-files.ts';
@@ -25,7 +26,7 @@ export function prepareOperand(
   return {
     io,
     sources,
-    prices: flags.filter(({ path }) => resolveKey(path) === 'cost.service' || resolveKey(path) === 'cost.prices'),
+    prices: flags.filter(selectsPrices),
     ...(planning && { planning }),
     selectSettings: async (request) => {
       await revision?.prepare(request, sources);

@@ -1,12 +1,13 @@
 // Finds the counterpart of each profile in a baseline that is a directory or a git revision.
 import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { displayName, readProfile, standardInput } from '../../../files/profile-files.ts';
+import { displayName, readProfile } from '../../../files/profile-files.ts';
 import { isInside } from '../../../files/repository.ts';
 import type { Counterpart } from '../../../gate/index.ts';
 import { listAcceptEntries, type SnapshotAcceptance } from '../../../model/index.ts';
 import { joinFirstWords } from '../../../model/inputs.ts';
 import { InputError, type ProfileSources, readStatedInputs } from '../../../profile/index.ts';
+import { standardInput } from '../../../profile/layers.ts';
 import type { SettingsVariant } from '../../../tools/settings/index.ts';
 import { findServices, type Service } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';

@@ -15,8 +15,6 @@ import { planBaseline, prepareOperand } from './baseline-plan.ts';
 import type { Io } from '../../io.ts';
 import { readOperandText } from '../../gate/operand.ts';
 
-export { markInvalid } from './baseline-plan.ts';
-
 export interface BaselineSource {
   /** Present if `--baseline` names a directory or a git revision. */
   readonly directories?: DirectoryPair;

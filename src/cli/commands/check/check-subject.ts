@@ -13,7 +13,6 @@ import {
   buildFindingsRow,
   buildFleetRow,
   type FleetRowOptions,
-  judgeGate,
   judgeWithFixes,
   omitTotals,
   type ProfileVersion,
@@ -28,7 +27,8 @@ import {
 } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
-import { type BaselineSource, markInvalid, renewCounterpart } from './baseline.ts';
+import { type BaselineSource, renewCounterpart } from './baseline.ts';
+import { markInvalid } from './baseline-plan.ts';
 import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';
 import { rejectSecondPreset } from '../../gate/operand.ts';
@@ -118,16 +118,10 @@ async function checkVariant(
   try {
     const planned = await planSubject(subject, text, checker);
     const baseline = await findCounterpart(subject, planned, checker);
-    const judge = (own: readonly Budget[], how = judgeGate): ReturnType<typeof judgeGate> =>
-      how(planned, omitTotals([...checker.budgets, ...own]), baseline);
-    const budgets = checker.budgetParser.parseProfile(planned.profile, text);
-    const first = judge(budgets);
+    const budgets = checker.budgetParser.parseProfile(planned.profile);
+    const terms = { ...checker.row, budgets: omitTotals([...checker.budgets, ...budgets]), baseline };
+    const judged = judgeWithFixes(planned, terms.budgets, baseline);
     checker.ignoredFlags.add(planned, [...checker.budgets, ...budgets].flatMap(listMetrics));
-    // Finding the source line and the fix of a budget is extra work, so it is done only if a budget is exceeded.
-    const judged =
-      first.gate.worst === undefined
-        ? first
-        : judge(checker.budgetParser.parseProfileWithLines(planned.profile, text), judgeWithFixes);
     const row = {
       ...buildFleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
       ...(text && name !== member?.name && { subject: name }),
@@ -137,7 +131,6 @@ async function checkVariant(
     const renamedFrom = baseline.kind === 'plan' ? baseline.renamedFrom : undefined;
     const head = snapshotPlan(name, judged.plan, judged.protection);
     const change = compareVersions(row.profile, toVersion(baseline), head, renamedFrom);
-    const terms = { ...checker.row, budgets: omitTotals([...checker.budgets, ...budgets]), baseline };
     const { evidence } = planned.profile;
     return {
       row,
@@ -156,7 +149,7 @@ const listMetrics = ({ figures }: Budget): readonly string[] =>
   [...figures.values()].map(({ id }) => findSummedFigure(id) ?? id);
 
 const readOwnBudgets = ({ profile }: Pick<Plan, 'profile'>, { budgetParser }: Checker): readonly Budget[] | undefined =>
-  readEarlierBudgets(() => budgetParser.parseProfile(profile, undefined));
+  readEarlierBudgets(() => budgetParser.parseProfile(profile));
 
 /** Whether the baseline has this subject too, and it is invalid there. */
 export async function wasInvalid({ name, member, variant }: Subject, checker: Checker): Promise<boolean> {

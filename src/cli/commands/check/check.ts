@@ -234,8 +234,8 @@ async function collectChanges(
   removed: Removals,
   budgetFile: string | undefined,
   checker: Checker,
-): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected'>> {
-  const { directories, revision } = checker.baseline;
+): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected' | 'borrowed'>> {
+  const { directories, revision, borrowed = [] } = checker.baseline;
   const invalid = results.filter(({ row }) => row.status === 'error');
   const changes = omitUndefined([
     ...results.map(({ change, row }) => change && { ...change, row }),
@@ -251,7 +251,7 @@ async function collectChanges(
     (await Promise.all(invalid.map(({ subject }) => wasInvalid(subject, checker)))).includes(false) ||
     removed.size > 0;
   const unselected = listUnselectedEdits(omitUndefined(results.map(({ evidence }) => evidence)));
-  return { changes, budgetChanges, differs, unselected };
+  return { changes, budgetChanges, differs, unselected, borrowed: [...borrowed] };
 }
 
 /** The profiles that exist only in the baseline directory and were not merely renamed, by file. */

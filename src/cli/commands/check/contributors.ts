@@ -34,7 +34,7 @@ export function readEarlierContribution(
     const moved = directories && movePath(resolve(io.cwd, name), directories.base, directories.head);
     return moved === undefined ? name : displayName(moved, io.cwd);
   };
-  const budgets = readEarlierBudgets(() => budgetParser.parseProfile(profile, undefined));
+  const budgets = readEarlierBudgets(() => budgetParser.parseProfile(profile));
   return {
     name: file,
     file: rename(counterpart.name),
@@ -60,6 +60,7 @@ export function readContributor(
     const { bound: _bound, grows: _grows, ...plain } = figure;
     return [id, measuresOwnKeys(plan, id) ? plain : figure] as const;
   });
+  const spent = counterpart.kind === 'plan' ? listAcceptEntries(counterpart.profile) : (counterpart.spent ?? []);
   return {
     head: {
       ...toPart(row),
@@ -68,9 +69,8 @@ export function readContributor(
       budgets: budgets.filter(limitsTotal),
     },
     base: readEarlierContribution(row.profile, counterpart, context),
-    growthReason: listAcceptEntries(plan.profile).find(
-      (entry) => entry.rule === growthRule && (counterpart.kind === 'missing' || !isListed(entry, counterpart.profile)),
-    )?.reason,
+    growthReason: listAcceptEntries(plan.profile).find((entry) => entry.rule === growthRule && !isListed(entry, spent))
+      ?.reason,
   };
 }
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { GitRepository } from '../../../files/git/repository.ts';
 import { displayName } from '../../../files/profile-files.ts';
-import { isInside, resolveLinks } from '../../../files/repository.ts';
+import { isInside, listAncestors, resolveLinks } from '../../../files/repository.ts';
 import { InputError, type ProfileSources } from '../../../profile/index.ts';
 import type { Io } from '../../io.ts';
 import type { DirectoryPair } from './baseline-directory.ts';
@@ -32,6 +32,9 @@ export class IgnoredFiles {
           const earlier = resolve(this.#io.cwd, dirname(from), path);
           const current = resolve(head, relative(base, earlier));
           if (!(error instanceof InputError) || existsSync(earlier) || !existsSync(current)) throw error;
+          // Git does not look past a link, and a link that the change itself commits must not supply the baseline.
+          if (!listAncestors(current).some((each) => isInside(dirname(each), head) && this.#isIgnored(each)))
+            throw error;
           const realPath = resolveLinks(current);
           // A workspace links its own packages into `node_modules`. Their files are committed, and can have changed.
           if (isInside(realPath, resolveLinks(head)) && !this.#isIgnored(realPath))

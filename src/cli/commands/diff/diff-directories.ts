@@ -28,14 +28,19 @@ interface Side {
  * Compares the profiles that have the same path in two directories. An invalid one does not hide the others.
  * @throws InputError if neither directory has a profile.
  */
-export async function diffDirectories(base: string, head: string, parse: Parse, io: Io): Promise<DirectoryDiff> {
+export async function diffDirectories(
+  base: string,
+  head: string,
+  parse: Readonly<Record<'base' | 'head', Parse>>,
+  io: Io,
+): Promise<DirectoryDiff> {
   const [before, after] = [listFiles(base, io), listFiles(head, io)];
   const changes: ProfileChange[] = [];
   const faults: FleetFault[] = [];
   let unchanged = 0;
   const { pairs: renames } = pairRenames(
-    await listUnpaired(after, before, parse, io),
-    await listUnpaired(before, after, parse, io),
+    await listUnpaired(after, before, parse.head, io),
+    await listUnpaired(before, after, parse.base, io),
   );
   const renamed = new Set(renames.values());
   for (const path of [...new Set([...before.keys(), ...after.keys()])].toSorted()) {
@@ -43,8 +48,8 @@ export async function diffDirectories(base: string, head: string, parse: Parse, 
     const earlier = renames.get(path);
     const name = displayName(resolve(io.cwd, head, path), io.cwd);
     const [old, now] = [
-      await readSide(before.get(earlier ?? path), parse, io),
-      await readSide(after.get(path), parse, io),
+      await readSide(before.get(earlier ?? path), parse.base, io),
+      await readSide(after.get(path), parse.head, io),
     ];
     if (now.error !== undefined) {
       if (isBrokenByChange(old, now)) faults.push(...buildErrorRow(name, now.error.faults).faults);

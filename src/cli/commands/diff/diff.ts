@@ -1,7 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createCachedSources } from '../../../files/profile-files.ts';
-import { isInside } from '../../../files/repository.ts';
 import { designKey, diffPlans } from '../../../gate/index.ts';
 import { type DirectoryDiff, plan, type PlanSnapshot } from '../../../model/index.ts';
 import { type Fault, InputError } from '../../../profile/index.ts';
@@ -59,7 +58,7 @@ export const diff = command({
   modes: [
     {
       name: 'two directories',
-      isSelected: ({ BASE, HEAD }, io) =>
+      isSelected: ({ BASE, HEAD = BASE }, io) =>
         BASE !== undefined &&
         HEAD !== undefined &&
         isDirectory(HEAD, io) &&
@@ -83,10 +82,16 @@ export const diff = command({
       const base = revision && head !== undefined ? openCounterpart(revision, head, ownIo) : operand;
       const io = revision ? relabelNotes(revision, ownIo) : ownIo;
       const args = { ...others, revision };
-      if (base !== undefined && head !== undefined && isDirectory(base, io) && isDirectory(head, io)) {
+      const edited = head ?? (listEdits(args).length > 0 ? base : undefined);
+      if (base !== undefined && edited !== undefined && isDirectory(base, io) && isDirectory(edited, io)) {
         const read = (): Promise<DirectoryDiff> =>
           readOperands(args, io, true, (parse) =>
-            diffDirectories(base, head, (text) => parse(text, findSide(text.name, base, head, io)), io),
+            diffDirectories(
+              base,
+              edited,
+              { base: (text) => parse(text, 'base'), head: (text) => parse(text, 'head') },
+              io,
+            ),
           );
         return runReport(
           {
@@ -128,12 +133,6 @@ interface PlanPair {
 
 const isDirectory = (operand: string, { cwd }: Io): boolean =>
   operand !== '-' && statSync(resolve(cwd, operand), { throwIfNoEntry: false })?.isDirectory() === true;
-
-/** Either directory can be inside the other, so a file belongs to the innermost one that has it. */
-function findSide(file: string, base: string, head: string, { cwd }: Io): Side {
-  const contains = (outer: string, inner: string): boolean => isInside(resolve(cwd, inner), resolve(cwd, outer));
-  return contains(head, file) && (!contains(base, file) || contains(base, head)) ? 'head' : 'base';
-}
 
 /** The inputs that apply only to HEAD. Undefined if there are none. */
 function readEdits(args: DiffArguments, io: Io): Edits | undefined {
