@@ -1,18 +1,22 @@
 // Compares what two versions of a service have installed: their tables, and how long those keep keys. What the planner
 // chose for the baseline is taken to be what runs.
 import {
+  assessDesignIn,
+  contextOf,
   type Design,
   designOf,
   evaluateProfile,
   hasDedupTable,
   hasPartitionedInbox,
   hasTable,
+  isCandidate,
   listConsumerTables,
   nameChoice,
   planBriefly,
   planCorrected,
   type Protection,
   storeOf,
+  summarizeProtection,
   usesWindow,
 } from '../model/index.ts';
 import { isDefault, isExplicit, joinWords, type Profile } from '../model/inputs.ts';
@@ -122,9 +126,18 @@ function isRecommended({ profile }: Deployment, head: Deployment): boolean {
   );
 }
 
-/** A clause on the tables that the change removes. A fact that the same change states does not excuse that. */
+/** Whether the new facts break the baseline's design, as a failover breaks stored offsets, and other tables replace it. */
+function isOutgrown(base: Deployment, head: Deployment): boolean {
+  if (subtractTables(head, base, 'role').length === 0) return false;
+  const [design, context] = [designOf(base), contextOf(head.profile, evaluateProfile(head.profile).read)];
+  // A unique key needs an inserted row.
+  if (design.hasUniqueRow && !isCandidate(context, design)) return true;
+  return summarizeProtection(assessDesignIn(head.profile, base.key)).guarantee === 'none';
+}
+
+/** A clause on the tables that the change removes. A new fact that makes them needless does not excuse that. */
 export function describeRemoved(base: Deployment, head: Deployment): readonly string[] {
   const removed = subtractTables(base, head, 'role');
-  if (removed.length === 0 || isRecommended(base, head)) return [];
+  if (removed.length === 0 || isRecommended(base, head) || isOutgrown(base, head)) return [];
   return [`without ${nameTables(removed)}, a duplicate that nothing else catches is applied again`];
 }

@@ -20,6 +20,9 @@ const paths: ReadonlySet<string> = new Set([
   'source.kind',
   'source.order',
   'source.messageSize',
+  'source.failover',
+  'source.singleOwner',
+  'source.retainsAcknowledged',
   'consumer.workTime',
   'consumer.slowShare',
   'consumer.slowTime',
@@ -28,13 +31,16 @@ const paths: ReadonlySet<string> = new Set([
   'consumer.crashRate',
   'outbox.restartRate',
   'outbox.outage',
+  'outbox.longestTransaction',
   'effect.system',
   'effect.kind',
   'effect.then',
   'effect.harm',
   'effect.transactionTime',
+  'effect.longestTransaction',
   'effect.idempotencyKeyWindow',
   'inbox.rowSize',
+  'inbox.lateness',
 ]);
 
 /**

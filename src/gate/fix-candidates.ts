@@ -12,7 +12,7 @@ import {
   restate,
   toValues,
 } from '../model/index.ts';
-import { inputAt, type Profile } from '../model/inputs.ts';
+import { inputAt, type Profile, withValues } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printQuantity } from '../units/index.ts';
 import { type Deployment, findWindow } from './deployment.ts';
@@ -78,6 +78,10 @@ function listProposals({ findings, profile }: Plan, base: Profile | undefined): 
 
 const toCorrection = (input: string, value: string | number): Correction => ({ input, value, text: `set ${input}` });
 
+/** The planner chooses a window with less margin than a fix has, which may keep it within a budget. */
+const reopenWindows = (profile: Profile): Profile =>
+  withValues(profile, { 'inbox.window': 0, 'inbox.shortWindow.length': undefined }, 'default');
+
 /** States the design, if the profile leaves that to the planner, and then each of the windows that it could have. */
 function listPinsOf(
   design: Deployment,
@@ -86,14 +90,14 @@ function listPinsOf(
 ): readonly (readonly Correction[])[] {
   const name = review === undefined ? nameChoice(designOf(design)) : undefined;
   const named = name === undefined ? [] : [toCorrection('design', name)];
-  const planned = planBriefly(restate(profile, name === undefined ? {} : { design: name }));
+  const planned = planBriefly(restate(reopenWindows(profile), name === undefined ? {} : { design: name }));
   const [before, chosen] = [base, { profile: planned.profile, key: planned.selected.key }].map(findWindow);
   // A dedup table that the facts no longer call for stays only if its window is stated.
   const windows = chosen === undefined ? [before] : [before?.path === chosen.path ? before : undefined, chosen];
   return [
     named,
     ...windows.flatMap((window) =>
-      window === undefined || chosen?.isChosen === false ? [] : [[...named, toCorrection(window.path, window.seconds)]],
+      window === undefined ? [] : [[...named, toCorrection(window.path, window.seconds)]],
     ),
   ];
 }
@@ -113,12 +117,14 @@ function undo({ path }: InputChange, base: Profile, head: Profile): FixStep {
   // Restore a string as the user wrote it. A design name can imply more than its parsed value, such as a cleanup
   // method.
   const isWord = typeof before?.value === 'string';
+  const file = origin?.kind === 'file' ? origin.file : undefined;
   return before === undefined || isAdded
-    ? { kind: 'remove', path, key: nameKey(path, head) }
+    ? { kind: 'remove', path, key: nameKey(path, head), file }
     : {
         kind: 'restore',
         path,
         key: nameKey(path, base),
+        file,
         value: isWord || before.range ? before.written : before.value,
       };
 }
@@ -178,5 +184,7 @@ export function listCandidates(plan: Plan, base: Deployment | undefined): readon
   );
   const numeric = proposals.filter(({ steps }) => steps.every(({ value }) => typeof value === 'number'));
   const others = base ? [...listPins(plan, base), ...listReverts(base.profile, plan.profile)] : [];
-  return [...new Set([...numeric, ...others, ...proposals])];
+  const { design } = plan.recommendation;
+  const advised = plan.review && design ? [toCandidate([toCorrection('design', design)], plan.profile, undefined)] : [];
+  return [...new Set([...numeric, ...others, ...proposals, ...advised])];
 }

@@ -12,6 +12,7 @@ import {
   type Risk,
   type UncoveredDelay,
 } from '../model/index.ts';
+import { quantity } from '../model/inputs.ts';
 import { printEstimate } from '../units/index.ts';
 import { assessWithBaselineAssumptions, listDeletedDelays, listWaivers } from './baseline-assumptions.ts';
 import { adviseDeploying, describeRemoved, describeUndeployed } from './deployment.ts';
@@ -24,7 +25,7 @@ import {
   compareRetention,
   describeUnread,
 } from './setting-regressions.ts';
-import { adviseOnDelays, describeOpenDelays } from './shorter-window.ts';
+import { adviseOnDelays, describeOpenDelays, describeShorterClaim } from './shorter-window.ts';
 import { compareKnownRisk, compareValues, hasOnlyLongerRetention } from './worse-values.ts';
 
 /**
@@ -104,6 +105,7 @@ function findRegressions(
   const added = [
     ...head.risks.flatMap((risk) => (isStronger && risk.isOfGuarantee ? [] : compareRisk(risk, baselines, head))),
     ...widened,
+    ...describeShorterClaim(base, head),
     ...compareRetention(base, head),
     ...compareHidden(base, stated),
     ...compareRoutes(base.profile, stated.profile),
@@ -122,7 +124,7 @@ function findRegressions(
   const removed = isWeaker || undeployed.length > 0 ? [] : describeRemoved(base, stated);
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
     const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
-    const fix = needsLongerWindow ? `${describeFix(head.uncovered)} ` : '';
+    const fix = needsLongerWindow ? `${describeFix(head)} ` : '';
     const state = [
       ...(rule === 'baseline.setting-not-read' ? adviseStating(base, stated) : []),
       ...(rule === 'baseline.setting-not-read' || clauses === open ? adviseOnDelays(base, stated, head) : []),
@@ -209,7 +211,9 @@ function describeDelays(late: readonly UncoveredDelay[]): string {
     : `${longest} (and ${others.length} more ${others.length === 1 ? 'delay' : 'delays'})`;
 }
 
-function describeFix(late: readonly UncoveredDelay[]): string {
+function describeFix({ uncovered: late, profile }: Protection): string {
+  if (late.every(({ window }) => window === quantity(profile, 'effect.idempotencyKeyWindow')))
+    return "The provider's keys expire, so for an older message, ask it whether the call succeeded before you repeat it.";
   const longest = Math.max(...late.map(({ delay }) => delay));
   return Number.isFinite(longest)
     ? `Keep keys for at least ${printTime(longest)}.`

@@ -1,5 +1,5 @@
 // Judges a change (`head`) that shortens the baseline's (`base`) window while a delay has no known limit.
-import { keepsKeysForever, type Protection } from '../model/index.ts';
+import { designOf, evaluateProfile, hasTable, keepsKeysForever, type Protection } from '../model/index.ts';
 import { isStated, joinWords, quantity } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
@@ -39,4 +39,16 @@ export function adviseOnDelays(base: Protection, stated: Protection, head: Prote
   if (delays.length === 0 || delays.some(({ input }) => input === undefined)) return [];
   const keys = new Set(delays.map(({ input = '' }) => nameKey(input, stated.profile)));
   return [`To keep the shorter window, state ${joinWords([...keys])} in the profile.`];
+}
+
+/** A claim that expires while its handler still runs lets a second attempt repeat the effect. */
+export function describeShorterClaim(base: Protection, head: Protection): readonly string[] {
+  if (!isStated(head.profile, 'inbox.claim.expiry') || head.profile.inputs.has('consumer.workTime')) return [];
+  const [before = NaN, after = NaN] = [base, head].map((side) =>
+    hasTable(designOf(side), 'claims') ? evaluateProfile(side.profile).read('claim.expiry') : NaN,
+  );
+  const key = nameKey('consumer.workTime', head.profile);
+  return after < before
+    ? [`a claim now expires after ${printEstimate(after, 's')}, and no ${key} says that the handler is done by then`]
+    : [];
 }

@@ -15,7 +15,7 @@ describe.each(platforms)('the %s template', (platform) => {
     const { code, log, junit } = await pipeline[platform]();
     expect(code, log).toBe(1);
     for (const report of [log, pipeline.comment]) expect(report).toContain('2 passed, 1 failed');
-    expect(readFileSync(junit, 'utf8')).toMatch(/<testsuites [^>]*failures="2" errors="0"/);
+    expect(readFileSync(junit, 'utf8')).toMatch(/<testsuites [^>]*failures="1" errors="0"/);
     const [open = ''] = pipeline.comment.split('<details>');
     expect(open).toMatch(
       /✗ services\/orders.yaml\s+\*\*A delay is no longer covered.*Fix: .*window.not-covered.*`window` \(input\) \| 7 d \(default\) \| 1 d.*size.*cost/s,

@@ -71,7 +71,10 @@ const gated = v.object({
 export const checkedProfile = v.object({
   profile: described(text, 'The file, or preset:NAME.'),
   subject: v.exactOptional(
-    described(text, 'The file with #NAME, if its configuration has several queues or consumers.'),
+    described(
+      text,
+      'The link to the file, or the file with #NAME if its configuration has several queues or consumers.',
+    ),
   ),
   name: v.exactOptional(text),
   summary,
@@ -161,6 +164,8 @@ export interface FixStep {
   /** The key under which a profile file states the input at `path`. */
   readonly key: string;
   readonly value?: ResolvedInput['value'];
+  /** The profile or shared file that has the edit to undo. */
+  readonly file?: string | undefined;
   /** The edit as an instruction, if the value comes from a setting in the service's configuration files. */
   readonly text?: string;
   /** The location of that setting, if the value comes from a single line. */

@@ -7,6 +7,7 @@ import {
   type HeadlineId,
   headlineIds,
   type InputChange,
+  inputDelays,
   isBaselineRule,
   isOfRule,
   type ProfileChange,
@@ -14,7 +15,7 @@ import {
 } from '../../model/index.ts';
 import { isFromProfileOrFlag } from '../../gate/input-changes.ts';
 import { printPlace } from '../../gate/setting-edits.ts';
-import { inputAt, levels } from '../../model/inputs.ts';
+import { inputAt, joinWords, levels } from '../../model/inputs.ts';
 import {
   type Block,
   type Cell,
@@ -107,20 +108,33 @@ export function compareSides(
 
 const migrationNote = 'The tables change, so this needs a migration. See "Adopting a design" in the manual.';
 
-export const listNotes = (
-  { renamedFrom, pricesChanged, needsMigration, base, head, inputs }: ProfileChange,
-  hasTable: boolean,
-): string[] => [
-  ...(inputs.some(({ path, isEdit }) => isEdit && path === 'inbox.window')
-    ? omitUndefined([describeRunningWindow(base?.headline, head?.headline)])
-    : []),
-  ...(renamedFrom !== undefined && !hasTable ? ['Only the path changed.'] : []),
-  ...(needsMigration ? [migrationNote] : []),
-  ...(pricesChanged ? ['The price file changed.'] : []),
-  ...(base && head && !base.protection
-    ? ['The guarantee was not compared: this version cannot plan the inputs of the saved plan.']
-    : []),
-];
+/** A shorter window passes if the same change states a shorter delay, which only a reviewer can confirm. */
+function noteShorterDelays({ base, head, inputs }: ProfileChange): readonly string[] {
+  const [before = 0, after = Infinity] = [base, head].map((side) => side?.headline?.window?.value);
+  const keys = inputs
+    .filter(({ path, isEdit }) => isEdit && inputDelays.some(({ input }) => input === path))
+    .filter((edit) => Number(edit.head?.value) <= after && Number(edit.base?.value ?? Infinity) > after)
+    .map(({ path }) => nameKey(path));
+  return after < before && keys.length > 0
+    ? [`The shorter window is safe only if the new ${joinWords(keys)} is true. Confirm that, because no check can.`]
+    : [];
+}
+
+export function listNotes(change: ProfileChange, hasTable: boolean): string[] {
+  const { renamedFrom, pricesChanged, needsMigration, base, head, inputs } = change;
+  return [
+    ...noteShorterDelays(change),
+    ...(inputs.some(({ path, isEdit }) => isEdit && path === 'inbox.window')
+      ? omitUndefined([describeRunningWindow(base?.headline, head?.headline)])
+      : []),
+    ...(renamedFrom !== undefined && !hasTable ? ['Only the path changed.'] : []),
+    ...(needsMigration ? [migrationNote] : []),
+    ...(pricesChanged ? ['The price file changed.'] : []),
+    ...(base && head && !base.protection
+      ? ['The guarantee was not compared: this version cannot plan the inputs of the saved plan.']
+      : []),
+  ];
+}
 
 export function reviewChange(change: ProfileChange, most: number): Section {
   const { profile, status, findings, accepted } = change;

@@ -13,7 +13,7 @@ import {
   lateDuplicateRules,
 } from '../../model/index.ts';
 import { type Inline, joinSentences, type Text } from '../content.ts';
-import { budgetSentence } from '../sections/budgets.ts';
+import { describeResult } from '../sections/budgets.ts';
 import { inputText } from '../template.ts';
 import { listNewFailures } from './changes.ts';
 import { shorten } from './remarks.ts';
@@ -34,12 +34,20 @@ export interface Problem {
 const joinWithAnd = (parts: readonly Text[]): readonly Inline[] =>
   parts.flatMap((part, at) => [at === 0 ? [] : at === parts.length - 1 ? ' and ' : ', ', part].flat());
 
-function describeStep({ kind, path, key, value, text }: FixStep): Text {
+function describeEdit({ kind, path, key, value, text }: FixStep): Text {
   if (text !== undefined) return text;
   if (value === undefined) return ['remove ', { code: key }];
   if (typeof value === 'object') return ['restore ', { code: key }];
   return ['set ', { code: key }, `${kind === 'restore' ? ' back' : ''} to ${shorten(inputText({ path, value }))}`];
 }
+
+/** A step names its file if that is not the profile itself. */
+const describeSteps = (steps: readonly FixStep[], profile: string): readonly Inline[] =>
+  joinWithAnd(
+    steps.map((step) =>
+      [describeEdit(step), step.file === undefined || step.file === profile ? [] : ` in ${step.file}`].flat(),
+    ),
+  );
 
 const isRevert = ({ fix }: Cause): boolean => fix.some(({ kind }) => kind !== 'set');
 
@@ -47,18 +55,19 @@ function describeExcess({ note: _note, ...budget }: BudgetVerdict): Text {
   const remedy: Text =
     budget.baseline === undefined
       ? 'Raise the budget too.'
-      : ['Also add ', { code: 'baseline.growth' }, ' with a reason under ', { code: 'accept' }, '.'];
-  return joinSentences([`That exceeds the budget ${budgetSentence(budget).replace(/\.?$/, '.')}`, remedy]);
+      : ['To allow the growth, add ', { code: 'baseline.growth' }, ' with a reason under ', { code: 'accept' }, '.'];
+  const result = describeResult(budget).replace(/\.?$/, '.');
+  return joinSentences([`That exceeds the budget "${budget.expression}": ${result}`, remedy]);
 }
 
-function describeFix(cause: Cause, failures: readonly FleetFinding[]): Text {
+function describeFix(cause: Cause, failures: readonly FleetFinding[], { profile }: FleetRow): Text {
   const { fix, alternative, notes, budgets } = cause;
   if (fix.length === 0)
     return joinSentences([...new Set(failures.flatMap(({ rule, advice = [] }) => (isRegression(rule) ? [] : advice)))]);
-  const other = alternative.length === 0 ? [] : [', or ', ...joinWithAnd(alternative.map(describeStep))];
+  const other = alternative.length === 0 ? [] : [', or ', ...describeSteps(alternative, profile)];
   const isStating = !isRevert(cause) && failures.some((finding) => isOfRule(finding, 'baseline.not-deployed'));
   return joinSentences([
-    ['Fix: ', ...joinWithAnd(fix.map(describeStep)), ...other, '.'],
+    ['Fix: ', ...describeSteps(fix, profile), ...other, '.'],
     ...(isStating ? ['The service must run what the profile states.'] : []),
     ...notes,
     ...budgets.map(describeExcess),
@@ -74,7 +83,11 @@ function isRestated(finding: FleetFinding, other: FleetFinding): boolean {
 
 export const isLate = (finding: FleetFinding): boolean => isOfRule(finding, 'baseline.delay-not-covered');
 
-function describeWaiver(findings: readonly FleetFinding[], { accepted = [], printed }: FleetRow): Text {
+function describeWaiver(
+  findings: readonly FleetFinding[],
+  { accepted = [], printed }: FleetRow,
+  lead = 'If this is intended',
+): Text {
   const rules = [
     ...new Set(findings.filter(({ refused, rule }) => refused || isRegression(rule)).map(({ rule }) => rule)),
   ];
@@ -82,7 +95,7 @@ function describeWaiver(findings: readonly FleetFinding[], { accepted = [], prin
   if (rules.length === 0 || printed === undefined) return [];
   const isAlreadyAccepted = accepted.some(({ rule }) => rules.includes(rule));
   return [
-    'If this is intended, add ',
+    `${lead}, add `,
     ...joinWithAnd(rules.map((code) => ({ code }))),
     ' with a reason under ',
     { code: 'accept' },
@@ -103,7 +116,14 @@ function describeCause(cause: Cause, row: FleetRow): readonly Problem[] {
   const message = shown.map((each) => shorten(each.message)).join(' ');
   const quoted = shown.map(({ rule }) => rule);
   return [
-    { lead, findings, message, quoted, fix: describeFix(cause, failures), waiver: describeWaiver(findings, row) },
+    {
+      lead,
+      findings,
+      message,
+      quoted,
+      fix: describeFix(cause, failures, row),
+      waiver: describeWaiver(findings, row, cause.budgets.length > 0 ? 'To keep the risk instead' : undefined),
+    },
   ];
 }
 

@@ -8,7 +8,7 @@ import { mayAllowMore } from './budget-changes.ts';
 import { compareDesigns } from './changes.ts';
 import { isMetWithNote, isNew, noChanges, noteUnchecked, remarkOnFinding, reviewComparison } from './comparison.ts';
 import { groupBy } from '../group-by.ts';
-import { listRules, mergeRemarks, mergeRestated, type ProfileRemark } from './groups.ts';
+import { listNames, listRules, mergeRemarks, mergeRestated, type ProfileRemark } from './groups.ts';
 import { noteRecommended, remarkOnGuarantee } from './guarantees.ts';
 import {
   describeAcceptEntry,
@@ -129,13 +129,18 @@ function listFailures(rows: readonly FleetRow[]): Remark[] {
   );
 }
 
+/** Profiles with the same result, such as a missing baseline, share one remark. */
 function listBudgets(rows: readonly FleetRow[], predicate: (budget: FleetBudget) => boolean): Remark[] {
-  return rows.flatMap(({ profile, subject = profile, budgets }) =>
+  const results = rows.flatMap(({ profile, subject = profile, budgets }) =>
     budgets.filter(predicate).map((budget) => ({
-      about: subject,
+      subject,
       text: `${budget.level === 'warning' ? '(warning) ' : ''}${budgetSentence(budget)}`,
     })),
   );
+  return groupBy(results, ({ text }) => text).map((same) => ({
+    about: listNames(same.map(({ subject }) => subject)),
+    text: same[0].text,
+  }));
 }
 
 /** Lists the entries of the profiles' `accept` lists that match a finding (`isMatched`), or those that match none. */

@@ -86,8 +86,10 @@ describe('rules', () => {
       'baseline.delay-not-covered',
       'baseline.messages-at-risk',
       'baseline.setting-not-read',
-      'baseline.growth',
+      'baseline.table-removed',
+      'baseline.not-deployed',
       'baseline.invalid',
+      'baseline.growth',
     ]);
   });
 

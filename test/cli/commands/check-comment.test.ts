@@ -88,7 +88,8 @@ const redis = 'extends: redis-dedup-set, window: 30 d';
 
 describe('the cause of a failed check', () => {
   it.each<readonly [string, string, number]>([
-    ...rotateCases(combine(['design: at-least-once', 'resend-delay: 40 d'], [sqs, rabbit, kafka, calls, redis], [1])),
+    ...rotateCases(combine(['design: at-least-once', 'resend-delay: 40 d'], [sqs, rabbit, kafka, redis], [1])),
+    ['design: at-least-once', calls, 1],
     ['outage: 40 d', rabbit, 1],
     ...[sqs, rabbit, kafka, redis].map((base) => ['window: 1 min', base, 1] as const),
     ['store: redis', sqs, 1],

@@ -98,7 +98,7 @@ describe('a fix', () => {
   const ledger = `${offsets}, resend-window: 72min`;
 
   test.each([
-    ['{ expression: size, baseline: +25% }', 'Also add baseline.growth', accept('baseline.growth')],
+    ['{ expression: size, baseline: +25% }', 'add baseline.growth', accept('baseline.growth')],
     ['size <= 2 GB', 'Raise the budget too', { budgets: ['size <= 10 GB'] }],
   ])('that exceeds the budget %s says both', async (budget, remedy, more) => {
     const [base = '', head = ''] = ['1h', '6h'].map(
@@ -106,9 +106,35 @@ describe('a fix', () => {
     );
     const { fixes } = await change(base, head);
     expect(fixes).toEqual([
-      expect.stringMatching(`^Fix: set resend-window to 8 h. That exceeds the budget size.*${remedy}`),
+      expect.stringMatching(`^Fix: set resend-window to 8 h. That exceeds the budget "size.*${remedy}`),
     ]);
     expect((await change(base, head, { 'resend-window': '8h', ...more })).code).toBe(0);
+  });
+
+  test('has less margin if that keeps it within a budget', async () => {
+    // Six times the keys are within +520%, and 8 h against 72 min are not.
+    const base = `${ledger}, budgets: [{ expression: size, baseline: +520% }], resend-delay: 1h`;
+    expect((await change(base, base, { 'resend-delay': '6h' })).fixes).toEqual([
+      'Fix: set resend-window to 7 h 12 min.',
+    ]);
+  });
+
+  test.each([
+    [`${ledger}, resend-delay: 1h`, { 'source.failover': true }],
+    [`${sqs}, effect: insert, design: unique-key`, { effect: 'update' }],
+  ])('for { %s }, which %j breaks, is another design that passes', async (base, fact) => {
+    const fix = readFixes(await change(base, base, fact));
+    expect(fix).toEqual({ design: 'inbox-table' });
+    expect((await change(base, base, { ...fact, ...fix })).code).toBe(0);
+  });
+
+  test('names the shared file that has the edit', async () => {
+    const team = (line: string) => ({
+      ...write(`${inbox}, extends: ../team.yaml`),
+      'team.yaml': `window: 14d\n${line}`,
+    });
+    const { fixes } = await review(team(''), team('practices.progress: on-receipt'));
+    expect(fixes).toEqual(['Fix: remove practices.progress in team.yaml.']);
   });
 
   test('does not keep an inbox for a handler that now calls a service', async () => {
@@ -141,4 +167,20 @@ describe('a fix', () => {
     const rules = failed.comment.match(/(?<=intended, add (?:[^ ]+ )*)\w+\.[\w-]+/g) ?? [];
     expect((await change(base, base, { [key]: value, ...accept(...new Set(rules)) })).code, failed.comment).toBe(0);
   });
+});
+
+test('a shorter claim fails until the processing time is stated', async () => {
+  const base = `${sqs}, effect: email, design: claim, window: 14d, inbox.claim.expiry: 5min`;
+  const shorter = { 'inbox.claim.expiry': '2min' };
+  expect((await change(base, base, shorter)).regressions).toEqual(['baseline.messages-at-risk']);
+  expect((await change(base, base, { ...shorter, 'processing-time': '1s' })).code).toBe(0);
+});
+
+test.each([
+  [{ window: '7d', redrive: '5d' }, true],
+  [{ redrive: '5d' }, false],
+])('the comment on %j asks to confirm the shorter delay: %s', async (edit, isAsked) => {
+  const base = `${inbox}, window: 14d, redrive: 14d`;
+  const { code, comment } = await change(base, base, edit);
+  expect([code, comment.includes('safe only if the new redrive is true')]).toEqual([0, isAsked]);
 });

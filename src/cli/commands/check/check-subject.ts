@@ -124,7 +124,7 @@ async function checkVariant(
     checker.ignoredFlags.add(planned, [...checker.budgets, ...budgets].flatMap(listMetrics));
     const row = {
       ...buildFleetRow(text?.name ?? name, judged.plan, judged.gate, checker.row, judged.protection),
-      ...(text && name !== member?.name && { subject: name }),
+      ...(text && name !== text.name && { subject: name }),
     };
     const contributor = readContributor(row, planned, budgets, baseline, checker);
     if (baseline.kind === 'missing' && baseline.outcome === 'unknown') return { row, contributor };
