@@ -12,7 +12,7 @@ export { buildErrorRow, summarizeFleet } from './fleet.ts';
 export { buildFindingsRow, buildFleetRow, type FleetRowOptions } from './fleet.ts';
 export { type Baseline, isPassingOutcome, judgeBudgets, noBaseline } from './judge.ts';
 export { judgeWithFixes } from './budget-fix.ts';
-export { type Counterpart, judgeGate } from './judge-gate.ts';
+export type { Counterpart } from './judge-gate.ts';
 export { pairRenames, type Renames, type UnpairedProfile } from './renames.ts';
 export { listUnselectedEdits } from './setting-edits.ts';
 export { findCauses } from './causes.ts';

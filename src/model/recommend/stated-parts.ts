@@ -10,7 +10,8 @@ import { readOptionalChoice, isExplicit, isUserEntered, type Profile } from '../
  */
 function statesDedupTable({ inputs }: Profile): boolean {
   const [own, window] = [inputs.get('inbox.shortWindow.length'), inputs.get('inbox.window')];
-  const isCopy = own?.outranksWindow !== true && isUserEntered(window) && window?.value === own?.value;
+  // A saved plan has no shared objects, so the origins are compared by their content.
+  const isCopy = JSON.stringify([own?.value, own?.origin]) === JSON.stringify([window?.value, window?.origin]);
   return isUserEntered(own) && !isCopy;
 }
 

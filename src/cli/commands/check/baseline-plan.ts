@@ -7,7 +7,7 @@ import { selectsPrices } from '../../flags.ts';
 import { type OperandOptions, type OperandText, parseOperand } from '../../gate/operand.ts';
 import type { Io } from '../../io.ts';
 import type { Configuration } from '../../profile/settings-files.ts';
-import type { BaselineRequest } from './baseline.ts';
+import type { BaselineRequest } from './baseline-source.ts';
 
 /** Where the files of a baseline are read. */
 interface BaselineFiles {

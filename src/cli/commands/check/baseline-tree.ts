@@ -15,7 +15,7 @@ import { Configuration } from '../../profile/settings-files.ts';
 import { findRenames, matchDirectory, movePath } from './baseline-directory.ts';
 import { markInvalid, planBaseline, prepareOperand } from './baseline-plan.ts';
 import { matchRevision } from './baseline-revision.ts';
-import type { BaselineRequest, BaselineSource } from './baseline.ts';
+import type { BaselineRequest, BaselineSource } from './baseline-source.ts';
 import { IgnoredFiles } from './ignored-files.ts';
 
 export async function openTree(

@@ -27,7 +27,8 @@ import {
 } from '../../../profile/index.ts';
 import { snapshotPlan } from '../../../report/plan/snapshot.ts';
 import type { SettingsFinding } from '../../../tools/settings/index.ts';
-import { type BaselineSource, renewCounterpart } from './baseline.ts';
+import { renewCounterpart } from './baseline.ts';
+import type { BaselineSource } from './baseline-source.ts';
 import { markInvalid } from './baseline-plan.ts';
 import { readEarlierBudgets } from './baseline-budgets.ts';
 import type { FleetMember } from '../../gate/fleet-files.ts';

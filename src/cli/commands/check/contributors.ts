@@ -11,7 +11,7 @@ import { type FleetRow, listAcceptEntries, type Plan, type TotalBudget } from '.
 import type { Io } from '../../io.ts';
 import { readEarlierBudgets } from './baseline-budgets.ts';
 import { movePath } from './baseline-directory.ts';
-import type { BaselineSource } from './baseline.ts';
+import type { BaselineSource } from './baseline-source.ts';
 import type { SubjectResult } from './consumer-rows.ts';
 
 interface Context {
