@@ -31,10 +31,12 @@ export function assignKeys<Each extends Line>(
   const dedupTableWindow = valueAt(dedupTableWindowPath) ?? (followsWindow(profile) ? window : undefined);
   // With stored offsets or broker transactions, the short name `window` also sets the dedup table's window.
   const isShared = window !== undefined && sharesWindow(valueAt('design') ?? profile.inputs.get('design')?.value);
+  // A `resend-window` of the user's own stays, because only that keeps the table if nothing is resent.
+  const isCopy = isShared && dedupTableWindow === window && !profile.inputs.get(dedupTableWindowPath)?.outranksWindow;
   const second = valueAt(firstEffectPath) === undefined ? undefined : profile.inputs.get(secondEffectPath)?.value;
   return lines
     .filter(({ path }) => path !== secondEffectPath || second === undefined)
-    .filter(({ path }) => !(path === dedupTableWindowPath && isShared && dedupTableWindow === window))
+    .filter(({ path }) => path !== dedupTableWindowPath || !isCopy)
     .map((line) => {
       const { path } = line;
       const value = spell(path, line.value);
