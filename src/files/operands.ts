@@ -1,12 +1,15 @@
 // Expands file operands for every command, so that they mean the same on every platform.
 import { existsSync, type Stats, statSync } from 'node:fs';
 import nativePath, { type PlatformPath } from 'node:path';
-import { type GlobOptions, globSync, isDynamicPattern } from 'tinyglobby';
+import { convertPathToPattern, type GlobOptions, globSync, isDynamicPattern } from 'tinyglobby';
 
 type Search = Omit<GlobOptions, 'cwd' | 'absolute'>;
 
 /** On Windows a backslash separates directories. Elsewhere it escapes a character of the pattern. */
 export const toPattern = (operand: string, { sep }: PlatformPath = nativePath): string => operand.replaceAll(sep, '/');
+
+/** A pattern for a path and everything below it, whatever characters the path has. */
+export const toTreePattern = (path: string): string => `${convertPathToPattern(path)}/**`;
 
 export const hasProfileExtension = (file: string): boolean => /\.(?:ya?ml|json)$/i.test(file);
 

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, relative, resolve } from 'node:path';
-import { convertPathToPattern } from 'tinyglobby';
 import { decodeText } from '../../files/text.ts';
-import { type Expansion, expandOperand, findMatches, isGlob } from '../../files/operands.ts';
+import { type Expansion, expandOperand, findMatches, isGlob, toTreePattern } from '../../files/operands.ts';
 import { listAncestors, resolveLinks } from '../../files/repository.ts';
 import { type Fault, InputError, isProfile } from '../../profile/index.ts';
 import type { SettingsVariant } from '../../tools/settings/index.ts';
@@ -87,7 +86,7 @@ function findLinkedProfiles(
   const links = findLinks(top ?? root);
   const followed = new Set(links.filter((link) => isFollowed(link, cwd)));
   if (followed.size === 0) return [];
-  const others = links.filter((link) => !followed.has(link)).map((link) => `${convertPathToPattern(link)}/**`);
+  const others = links.filter((link) => !followed.has(link)).map(toTreePattern);
   const search = { followSymbolicLinks: true, ignore: [...globOptions.ignore, ...others] };
   const all = expandOperand(operand, cwd, { directory: { ...directoryOptions, ...search }, glob: search });
   const targets = new Set(paths.map(resolveLinks));

@@ -49,8 +49,8 @@ test.each<[ProfileValues, ProfileValues, readonly string[]]>([
   [{ database: 'memorydb' }, {}, ['baseline.weaker-guarantee']],
   [{}, { database: 'memorydb' }, []],
   // The guarantee is the same in these, but each has a risk that its baseline lacks.
-  [{}, { design: 'claim' }, ['baseline.messages-at-risk']],
-  [{ database: 'postgres', store: 'redis' }, {}, ['baseline.messages-at-risk']],
+  [{}, { design: 'claim' }, ['baseline.messages-at-risk', 'baseline.table-removed']],
+  [{ database: 'postgres', store: 'redis' }, {}, ['baseline.messages-at-risk', 'baseline.not-deployed']],
 ])('the change from %j to %j gives %j', async (base, head, rules) => {
   const { findings } = await check(planService(head), { baseline: planService(base) });
   expect(findings.map(({ rule }) => rule).filter((rule) => rule.startsWith('baseline.'))).toEqual(rules);
