@@ -191,7 +191,7 @@ describe('both effects in other commands', () => {
 
   it.each([
     ['update', '[update, email]', 1, 'a crash can repeat an effect'],
-    ['update', '[update, email]\nprovider-window: 24h', 0, 'consumer outbox'],
+    ['update', '[update, email]\nprovider-window: 24h', 1, 'does not have: the consumer outbox'],
     ['[update, email]', 'update', 1, "the handler's call is no longer stated"],
     ['[update, publish]', 'publish', 1, "the handler's write is no longer stated"],
     ['[call, insert]', 'call', 1, "the handler's write is no longer stated"],

@@ -129,10 +129,11 @@ it.each([
 it.each([
   ['natural-idempotence', 'effect: insert', 'effect: update', 1],
   ['natural-idempotence', 'effect: versioned', 'effect: insert', 1],
-  ['natural-idempotence', 'effect: insert', 'effect: versioned', 0],
+  ['natural-idempotence', 'effect: insert', 'effect: versioned', 1],
   ['offsets', 'resend-delay: none', 'resend-delay: 1 h', 1],
   ['offsets', 'resend-delay: none', 'resend-delay: 1 h\nwindow: 2 h', 0],
-  ['offsets', 'resend-delay: 1 h', 'resend-delay: none', 0],
+  ['offsets', 'resend-delay: 1 h', 'resend-delay: none', 1],
+  ['offsets', 'resend-delay: 1 h', 'resend-delay: none\nresend-window: 72 min', 0],
 ])('the gate holds the parts of %s from "%s" to "%s", and exits with %i', async (design, before, after, code) => {
   const service = `source: kafka\ndatabase: postgres\nthroughput: 30/s\ndesign: ${design}\n`;
   const cwd = folderWith({ 'base.yaml': service + before, 'head.yaml': service + after });
