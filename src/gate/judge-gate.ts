@@ -42,7 +42,7 @@ export interface GateResult {
   readonly protection?: Protection;
 }
 
-const growthRule = 'baseline.growth';
+export const growthRule = 'baseline.growth';
 
 const exceedsBaseline = ({ outcome, baseline }: BudgetVerdict): boolean =>
   !isPassingOutcome(outcome) && baseline !== undefined;

@@ -6,7 +6,6 @@ export {
   loadProfile,
   type ProfileRequest,
   readProfileLabel,
-  readProfileName,
   readStatedInputs,
   type SettingsValue,
 } from './load.ts';

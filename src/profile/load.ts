@@ -279,8 +279,6 @@ export function readProfileLabel({ name, text }: ProfileText, key: 'name' | 'des
   return tree && readStatements(tree, '', fileProvenance(name), faults).metadata.get(key)?.[0]?.text;
 }
 
-export const readProfileName = (text: ProfileText): string | undefined => readProfileLabel(text, 'name');
-
 function readFlag({ flag, path, text, setting }: FlagValue, faults: FaultList): Statements {
   const provenance = flagProvenance(flag, resolveKey(path), setting?.name ?? path);
   const tree = parseFlagValue(text, inputAt(sections.has(path) ? path : resolveKey(path)), provenance, faults);

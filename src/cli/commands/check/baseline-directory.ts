@@ -4,7 +4,7 @@ import { hasProfileExtension } from '../../../files/operands.ts';
 import { displayName, readProfile } from '../../../files/profile-files.ts';
 import { isInside, listAncestors } from '../../../files/repository.ts';
 import { pairRenames, type Renames, type UnpairedProfile } from '../../../gate/index.ts';
-import { InputError, isProfile, readProfileName } from '../../../profile/index.ts';
+import { InputError, isProfile, readProfileLabel } from '../../../profile/index.ts';
 import { findMembers } from '../../gate/fleet-files.ts';
 import type { Io } from '../../io.ts';
 import { quoteForShell } from '../../../errors/shell-word.ts';
@@ -57,7 +57,7 @@ export function matchDirectory(operand: string, profiles: readonly string[], io:
 export function readProfileIdentity(file: string, cwd: string): Omit<UnpairedProfile, 'path'> | undefined {
   try {
     const text = readProfile(file, cwd);
-    return isProfile(text) ? { name: readProfileName(text), text: text.text } : undefined;
+    return isProfile(text) ? { name: readProfileLabel(text, 'name'), text: text.text } : undefined;
   } catch (error) {
     if (error instanceof InputError) return undefined;
     throw error;

@@ -5,6 +5,7 @@ import { measuresOwnKeys } from '../../../gate/figure-scope.ts';
 import { countStoreShards } from '../../../gate/fleet.ts';
 import { type Budget, type BudgetParser, type Counterpart, limitsTotal } from '../../../gate/index.ts';
 import { isListed } from '../../../gate/judge-change.ts';
+import { growthRule } from '../../../gate/judge-gate.ts';
 import type { Contribution, Contributor } from '../../../gate/total-groups.ts';
 import { toPart } from '../../../gate/totals.ts';
 import { type FleetRow, listAcceptEntries, type Plan, type TotalBudget } from '../../../model/index.ts';
@@ -19,8 +20,6 @@ interface Context {
   readonly budgetParser: BudgetParser;
   readonly baseline: BaselineSource;
 }
-
-const growthRule = 'baseline.growth';
 
 /** The baseline's version of the profile `file`. Undefined if the profile is new. */
 export function readEarlierContribution(
