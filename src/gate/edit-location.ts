@@ -8,8 +8,11 @@ import type { Excerpt, Profile, UnreadTrace } from '../model/inputs.ts';
  */
 export type Version = Pick<UnreadTrace, 'setting' | 'file' | 'line' | 'excerpts'>;
 
-/** The multiset difference `some` minus `others`, with excerpts compared by hash. */
-export function subtract(some: readonly Excerpt[], others: readonly Excerpt[]): readonly Excerpt[] {
+/** The multiset difference `some` minus `others`, with items compared by hash. */
+export function subtract<Item extends Pick<Excerpt, 'digest'>>(
+  some: readonly Item[],
+  others: readonly Item[],
+): readonly Item[] {
   const counts = new Map<string, number>();
   for (const { digest } of others) counts.set(digest, (counts.get(digest) ?? 0) + 1);
   return some.filter(({ digest }) => {

@@ -1,8 +1,10 @@
 // Compares the route of a message in the baseline's configuration files (`base`) with that after the change (`head`).
-import type { SettingEdit, UnseenEdit } from '../model/index.ts';
-import type { MessageFilter, Profile, RouteStep } from '../model/inputs.ts';
+import type { SettingEdit } from '../model/index.ts';
+import type { MessageFilter, Profile, QueueName, RouteStep } from '../model/inputs.ts';
+import { matchesAll } from '../systems/message-filters.ts';
 import { listSampleKeys, overlap } from '../systems/routing-keys.ts';
 import { locateEdit } from './edit-location.ts';
+import { isOtherName, isSameName } from './queue-names.ts';
 
 const listSteps = ({ evidence }: Profile, role?: RouteStep['role']): readonly RouteStep[] =>
   (evidence?.route ?? []).filter((step) => role === undefined || step.role === role);
@@ -47,24 +49,20 @@ export function listRouteEdits(base: Profile, head: Profile): readonly RouteEdit
   });
 }
 
-/** The edits that may keep messages from the consumer, although the files do not show that they do. */
-export function listUnseenRouteEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
-  const isUnseen = ({ role, hasAdded, hasRemoved }: RouteEdit): boolean => {
-    if (role === 'reader') return hasAdded && listSteps(base, role).length > 0;
-    if (role === 'feed') return hasRemoved && !keepsMessages(base, head, role, isSame);
-    return role === 'watched' || (hasRemoved && ['consumer', 'permission', 'undelivered'].includes(role));
-  };
-  return listRouteEdits(base, head)
-    .filter(isUnseen)
-    .map(({ setting, file, line }) => ({ kind: 'route', setting, file, ...(line !== undefined && { line }) }));
-}
+/** Whether a step names another queue, although the old one may still exist or the names may be equal when deployed. */
+const changesQueue = (base: Profile, head: Profile, setting: string): boolean =>
+  listSteps(base).some(({ name, setting: own }) => {
+    const names = listSteps(head).flatMap((step) => (step.setting === own && step.name ? [step.name] : []));
+    return own === setting && name !== undefined && names.length > 0 && !names.some((each) => isSameName(each, name));
+  });
 
-type Comparison = (before: readonly string[], after: readonly string[]) => boolean;
-
-const isSubset: Comparison = (before, after) => before.every((value) => after.includes(value));
-
-/** A further value can also exclude messages, as one under `anything-but` does. */
-const isSame: Comparison = (before, after) => isSubset(before, after) && isSubset(after, before);
+/** The edits to the route that change no argument of its resources, or one whose effect is known only in part. */
+export const listOpenRouteEdits = (base: Profile, head: Profile): readonly SettingEdit[] =>
+  listRouteEdits(base, head)
+    .filter(({ role, setting, hasAdded }) =>
+      role === 'reader' ? hasAdded && listSteps(base, role).length > 0 : changesQueue(base, head, setting),
+    )
+    .map(({ setting, file, line }) => ({ setting, file, ...(line !== undefined && { line }) }));
 
 const listFilters = (profile: Profile, role: RouteStep['role']): readonly MessageFilter[] =>
   listSteps(profile, role).flatMap(({ filter }) => filter ?? []);
@@ -74,17 +72,12 @@ function keepsMessages(
   base: Profile,
   head: Profile,
   role: RouteStep['role'],
-  allows: Comparison,
   isExempt: (filter: MessageFilter) => boolean = () => false,
 ): boolean {
   const after = listFilters(head, role);
   return listFilters(base, role).every((before) => {
     const wider = after.filter(
-      ({ origin, conditions }) =>
-        origin === before.origin &&
-        [...conditions].every(
-          ([key, values]) => before.conditions.has(key) && allows(before.conditions.get(key) ?? [], values),
-        ),
+      ({ origin, conditions }) => origin === before.origin && matchesAll(conditions, before.conditions),
     );
     return (
       isExempt(before) ||
@@ -98,16 +91,19 @@ function keepsMessages(
 function narrowsFeeds(base: Profile, head: Profile): boolean {
   const [before, after] = [base, head].map((side) => new Set(listFilters(side, 'feed').map(({ origin }) => origin)));
   const hasNewOrigin = [...(after ?? [])].some((origin) => before?.has(origin) !== true);
-  return !keepsMessages(base, head, 'feed', isSubset, ({ origin }) => hasNewOrigin && after?.has(origin) !== true);
+  return !keepsMessages(base, head, 'feed', ({ origin }) => hasNewOrigin && after?.has(origin) !== true);
 }
 
 /** Whether a queue of the baseline is gone, and one of another name is in its place. Another environment has its own. */
 function replacesQueue(base: Profile, head: Profile): boolean {
-  const { declared, scope } = head.evidence ?? {};
+  const { declared = [], scope } = head.evidence ?? {};
+  const known = new Set(base.evidence?.declared?.map((name) => JSON.stringify(name)));
+  // A queue that both sides have is another one, whatever its unknown parts are.
+  const mayBe = (name: QueueName, other: QueueName): boolean =>
+    isSameName(name, other) || (!known.has(JSON.stringify(other)) && !isOtherName(name, other));
   const isReplaced = ({ name, setting }: RouteStep): boolean =>
-    base.evidence?.declared?.has(name) === true &&
     name !== undefined &&
-    declared?.has(name) === false &&
+    !declared.some((other) => mayBe(name, other)) &&
     listSteps(head).some((step) => step.setting === setting && step.name !== undefined);
   return scope?.environment === base.evidence?.scope?.environment && listSteps(base).some(isReplaced);
 }
@@ -126,7 +122,7 @@ export function compareRoutes(base: Profile, head: Profile): readonly string[] {
     [loses('permission'), 'the queue no longer has an access policy, without which nothing is delivered to it'],
     [loses('undelivered'), 'the subscription no longer has a dead-letter queue for what it cannot deliver'],
     [
-      !loses('consumer') && !keepsMessages(base, head, 'consumer', isSubset),
+      !loses('consumer') && !keepsMessages(base, head, 'consumer'),
       'a filter now deletes messages that the function received',
     ],
     [replacesQueue(base, head), 'a queue has another name, so the old one is deleted with its messages'],

@@ -1,11 +1,12 @@
 // Finds the edits to configuration files between the baseline profile (`base`) and the changed one (`head`). If a
 // setting takes its value from a variable, the edited line can be the variable's and not the setting's.
 import type { SettingEdit, UnseenEdit } from '../model/index.ts';
-import { type Evidence, findConfigured, isUserEntered, type Profile, type ResolvedInput } from '../model/inputs.ts';
+import { type FileHashes, findConfigured, isUserEntered, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { listExcerpts, locateEdit, subtract, type Version } from './edit-location.ts';
 import { listInputChanges } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
-import { listUnseenRouteEdits } from './route-edits.ts';
+import { listOpenRouteEdits } from './route-edits.ts';
+import { listUnjudgedEdits } from './unjudged-edits.ts';
 
 const toVersions = (input: ResolvedInput | undefined): readonly Version[] =>
   input?.origin.kind === 'setting' ? [{ ...input.origin, excerpts: input.excerpts ?? [] }] : [];
@@ -40,8 +41,9 @@ export const printPlace = ({ file, line }: Omit<SettingEdit, 'setting'>): string
  * The edits to settings whose value the planner cannot read. A setting that has become readable is left out, because
  * the report already shows it as a changed input.
  */
-function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
-  const [before = [], after = []] = [base, head].map(({ evidence }) => evidence?.unread);
+export function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
+  const [before, after] = [base.evidence?.unread, head.evidence?.unread];
+  if (before === undefined || after === undefined) return [];
   return [...new Set([...after, ...before].map(({ setting }) => setting))].flatMap((name): UnseenEdit[] => {
     const [was = [], is = []] = [before, after].map((traces) => traces.filter(({ setting }) => setting === name));
     const isReadNow = is.length === 0 && was.every(({ input }) => findConfigured(head, input ?? '') !== undefined);
@@ -76,6 +78,8 @@ function listHiddenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   });
 }
 
+export const needsReview = ({ kind }: UnseenEdit): boolean => kind === 'route' || kind === 'unread';
+
 /** The edits that the two plans do not reflect. */
 export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEdit[] {
   const removed = listRemovedPaths(base, head).map((file): UnseenEdit => ({
@@ -84,11 +88,19 @@ export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEd
     file,
   }));
   if (base.evidence === undefined || head.evidence === undefined) return removed;
+  const reported = [...listUnreadEdits(base, head), ...listHiddenEdits(base, head)];
+  // A setting that the planner knows can change an input without being its source, as `fifo_queue` does.
+  const judged = listInputChanges(base, head).flatMap(({ path }) => findSettingEdit(base, head, path) ?? []);
+  const identify = ({ setting, ...place }: SettingEdit): string =>
+    `${setting.replace(/.*\./, '')} ${printPlace(place)}`;
+  const known = new Set([...reported, ...judged].map(identify));
+  const unjudged = new Map(
+    [...listOpenRouteEdits(base, head), ...listUnjudgedEdits(base, head)].map((edit) => [identify(edit), edit]),
+  );
   return [
     ...removed,
-    ...listUnreadEdits(base, head),
-    ...listHiddenEdits(base, head),
-    ...listUnseenRouteEdits(base, head),
+    ...reported,
+    ...[...unjudged].flatMap(([id, edit]): UnseenEdit[] => (known.has(id) ? [] : [{ kind: 'route', ...edit }])),
   ];
 }
 
@@ -96,7 +108,9 @@ export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEd
  * The edited configuration files that belong to an environment which no profile selects, so that no plan reads them.
  * @param pairs for each profile, what its configuration files contained in the baseline and after the change
  */
-export function listUnselectedEdits(pairs: readonly (readonly [base: Evidence, head: Evidence])[]): readonly string[] {
+export function listUnselectedEdits(
+  pairs: readonly (readonly [base: FileHashes, head: FileHashes])[],
+): readonly string[] {
   const edited = pairs.flatMap(([base, head]) =>
     head.unselected.filter((file) => base.files.get(file) !== head.files.get(file)),
   );

@@ -6,7 +6,7 @@ import { findConfigured, isBookkeeping, isUserEntered, joinWords, type Profile }
 import { listInputChanges, copyInputs } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 import { listRouteEdits } from './route-edits.ts';
-import { findSettingEdit, listUnseenEdits, printPlace } from './setting-edits.ts';
+import { findSettingEdit, listUnreadEdits, printPlace } from './setting-edits.ts';
 
 /** A possible fix: instructions for the user, and a function that simulates them so that the fix can be tested. */
 export interface Candidate {
@@ -102,7 +102,7 @@ export function listSettingReverts(base: Profile, head: Profile): Reverts {
     some.flatMap((path) => findSettingEdit(base, head, path) ?? []);
   // Prefer inputs that are written in a file. One that comes from a default or a resource type has no line to undo.
   const written = paths.filter((path) => countExcerpts(base, path) + countExcerpts(head, path) > 0);
-  const unread = listUnseenEdits(base, head).filter(({ kind }) => kind === 'unread');
+  const unread = listUnreadEdits(base, head);
   const ofSettings = [...locate(written), ...unread];
   // A dead-letter queue leaves the route with the setting that led to it, so restoring that one is the whole fix.
   const ofRoute = listRouteEdits(base, head).filter(

@@ -31,10 +31,16 @@ export {
 export {
   type Evidence,
   type Excerpt,
+  type FileHashes,
+  type FilterValue,
   isBookkeeping,
   type MessageFilter,
+  type QueueName,
+  type RouteArgument,
+  type RouteResource,
   type RouteStep,
   type Scope,
+  type UnknownPart,
   type UnreadTrace,
 } from './inputs/evidence.ts';
 export { lacksCleanup, type Library, type LibraryTable } from './inputs/library.ts';

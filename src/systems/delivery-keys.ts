@@ -3,14 +3,14 @@ import type { UnreadConsequence } from '../model/index.ts';
 import type { SettingInput, SettingsKind } from './setting.ts';
 
 /** `maxRetryCount`, `MAX_RETRY_COUNT` and `max.retry-count` are all `max retry count`. */
-const splitWords = (key: string): string =>
+export const splitWords = (key: string): string =>
   key
     .replaceAll(/([a-z\d])(?=[A-Z])|([A-Z])(?=[A-Z][a-z])/g, '$1$2 ')
     .toLowerCase()
     .replaceAll(/[^a-z\d]+/g, ' ')
     .trim();
 
-const matchAny = (...phrases: readonly string[]): RegExp => new RegExp(`\\b(?:${phrases.join('|')})\\b`);
+export const matchAny = (...phrases: readonly string[]): RegExp => new RegExp(`\\b(?:${phrases.join('|')})\\b`);
 
 const retries = matchAny(
   'retry|retries|attempts|back ?off|delay(?:s|ed)?|redeliver\\w*|requeue|redrive',

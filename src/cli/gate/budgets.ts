@@ -13,6 +13,8 @@ import type { OrderedArguments } from '../command.ts';
 import { readInputFlags } from '../flags.ts';
 import { InputError, type ProfileText } from '../../profile/index.ts';
 import type { Io } from '../io.ts';
+import { listUnseenEdits, needsReview } from '../../gate/setting-edits.ts';
+import { describeUnseen } from '../../report/fleet/unseen.ts';
 import { withRevision } from './revision/with-revision.ts';
 import { openBaseline, renewCounterpart } from '../commands/check/baseline.ts';
 
@@ -79,5 +81,9 @@ export async function prepareBudgetCheck(
     return revision?.relabel(found) ?? found;
   });
   const baseline = renewCounterpart(counterpart, profile);
+  if (baseline.kind === 'plan' && baseline.savedBy !== undefined && profile.evidence !== undefined)
+    io.stderr.write('The route was not compared, because the baseline is a saved plan.\n');
+  for (const edit of baseline.kind === 'plan' ? listUnseenEdits(baseline.profile, profile).filter(needsReview) : [])
+    io.stderr.write(`Not judged: ${describeUnseen(edit).text}\n`);
   return (plan) => judgeWithFixes(plan, omitTotals(budgets), baseline);
 }

@@ -25,6 +25,9 @@ export interface UnreadTrace {
   readonly excerpts: readonly Excerpt[];
 }
 
+/** A value in a filter, in the JSON syntax that SNS, EventBridge and Lambda share. */
+export type FilterValue = string | number | boolean | null | readonly FilterValue[] | ReadonlyMap<string, FilterValue>;
+
 /** The messages that a subscription, binding or consumer takes. */
 export interface MessageFilter {
   /** The topic or exchange. */
@@ -32,8 +35,17 @@ export interface MessageFilter {
   /** A pattern of routing keys, in which `#` matches all. */
   readonly key: string;
   /** By attribute, the values of which a message must have one. */
-  readonly conditions: ReadonlyMap<string, readonly string[]>;
+  readonly conditions: ReadonlyMap<string, FilterValue>;
 }
+
+/** A part of a text that only a deployment knows: the variables and functions that yield it, and their constants. */
+export interface UnknownPart {
+  readonly expression: string;
+  readonly constants: readonly string[];
+}
+
+/** The parts of a queue's name in its broker. Two known parts are never adjacent. */
+export type QueueName = readonly (string | UnknownPart)[];
 
 /** A resource or setting on the route of a message. Only `setting` and `fault` are safe to print. */
 export interface RouteStep extends Pick<UnreadTrace, 'setting' | 'file' | 'line' | 'excerpts'> {
@@ -42,16 +54,34 @@ export interface RouteStep extends Pick<UnreadTrace, 'setting' | 'file' | 'line'
    * - `permission`: the access policy that allows it to.
    * - `undelivered`: the queue for what a subscription cannot deliver.
    * - `consumer`: the event source of the plan. `reader`: any consumer of the queue.
-   * - `watched`: a setting that can keep messages from the consumer.
    * - `evaluated`: a resource whose effect is known, such as a policy.
    */
-  readonly role:
-    'feed' | 'permission' | 'undelivered' | 'consumer' | 'reader' | 'watched' | 'dead letters' | 'evaluated';
+  readonly role: 'feed' | 'permission' | 'undelivered' | 'consumer' | 'reader' | 'dead letters' | 'evaluated';
   readonly filter?: MessageFilter;
   /** How it loses messages, as a clause. */
   readonly fault?: string;
-  /** For a queue, its name in the broker. */
-  readonly name?: string;
+  readonly name?: QueueName;
+}
+
+/** One key of a resource on the route, or of a client. Its value is kept only as hashes. */
+export interface RouteArgument extends Pick<UnreadTrace, 'setting' | 'file' | 'line' | 'excerpts'> {
+  /** The same in every spelling of the key. */
+  readonly key: string;
+  /** The same wherever the value is defined, for example in a variable. */
+  readonly digest: string;
+  /** A plan or a rule of the gate takes the value into account, or it is reported as not read. */
+  readonly isJudged: boolean;
+  /** Every resource of its kind has it, so only a change of its value is an edit. */
+  readonly isImplicit?: true;
+}
+
+/** The whole text of a resource on the route, or of a client's settings, except for harmless keys. */
+export interface RouteResource extends Pick<UnreadTrace, 'setting' | 'file' | 'line'> {
+  /** Its type and its role on the route. */
+  readonly kind: string;
+  /** Tells resources of one kind apart. */
+  readonly label: string;
+  readonly arguments: readonly RouteArgument[];
 }
 
 /** What the files showed of a service. The names are safe to print. */
@@ -78,12 +108,16 @@ export interface Evidence {
   readonly incompleteCalls?: ReadonlyMap<string, unknown>;
   readonly unread: readonly UnreadTrace[];
   readonly route?: readonly RouteStep[];
-  /** The names that all queues of the files have in their broker. */
-  readonly declared?: ReadonlySet<string | undefined>;
+  /** A function, because only a comparison with a baseline needs to evaluate every resource. */
+  readonly listResources?: () => readonly RouteResource[];
+  /** The names of all queues in the files. */
+  readonly declared?: readonly QueueName[];
   readonly scope?: Scope;
   /** The paths of the configuration files, as written under `from` in the profile. */
   readonly paths?: readonly string[];
 }
+
+export type FileHashes = Pick<Evidence, 'files' | 'unselected'>;
 
 /** Inputs in which the configuration reader records what it did or did not find. They correspond to no setting. */
 const bookkeeping: ReadonlySet<string> = new Set([

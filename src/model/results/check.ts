@@ -80,6 +80,9 @@ export const checkedProfile = v.object({
   summary,
   status: described(v.picklist(['ok', 'warning', 'failure', 'error']), 'error: it could not be planned.'),
   passes: described(flag, 'Whether no finding, budget or error fails the check.'),
+  needsReview: v.exactOptional(
+    described(v.literal(true), 'The change edits a setting that was not judged. changes names it under unseen.'),
+  ),
   shards: v.exactOptional(
     described(count, 'If there are several. In the summary, disk, ram, vcpus and iops are per shard.'),
   ),
@@ -205,6 +208,8 @@ export interface Fleet {
   readonly unselected?: readonly string[];
   /** The files under `extends` that git ignores, which both sides take from the working tree. */
   readonly borrowed?: readonly string[];
+  /** The profiles with configuration files whose baseline is a saved plan, which has no record of their text. */
+  readonly uncompared?: readonly string[];
 }
 
 /** The result of `diff` for two directories. */

@@ -84,11 +84,12 @@ export type UnseenEdit = Shape<typeof unseenEdit>;
 export const unseenEdit = v.object({
   kind: described(
     v.picklist(['unread', 'hidden', 'route', 'removed-path']),
-    'unread: the setting cannot be read. hidden: the profile states its input. route: it can change which messages reach the consumer. removed-path: the key from no longer has the path in file.',
+    'unread: the setting cannot be read. hidden: the profile states its input. route: it is on the route of the messages, and was not judged. removed-path: the key from no longer has the path in file.',
   ),
   setting: text,
   file: text,
-  line: v.exactOptional(described(count, 'Absent if the line was deleted.')),
+  line: v.exactOptional(described(count, 'For a deleted line, it is absent or that of the baseline.')),
+  isDeleted: v.exactOptional(described(v.literal(true), 'The setting was deleted, and line is that of the baseline.')),
   input: v.exactOptional(described(text, 'The input that hides the setting.')),
   base: v.exactOptional(described(text, 'The configured value of a hidden setting in the baseline.')),
   head: v.exactOptional(described(text, 'The same in the change.')),

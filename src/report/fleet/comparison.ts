@@ -10,14 +10,18 @@ import { needsReview, totalsSection } from './totals.ts';
 
 export const noChanges: Section = { title: '', blocks: [paragraph('No plan differs from the baseline.')] };
 
+const uncomparedRoute =
+  'Its route was not compared, because the baseline is a saved plan. To compare it, pass a git revision or a directory.';
+
 export const noteUnchecked = (
-  { unselected = [], borrowed = [] }: Fleet,
+  { unselected = [], borrowed = [], uncompared = [] }: Fleet,
   { remarks }: ReportLimits,
 ): Section | undefined =>
   remarksSection(
     'Not checked',
     [
       ...unselected.map((about) => ({ about, text: 'It was edited, but no profile selects its environment.' })),
+      ...uncompared.map((about) => ({ about, text: uncomparedRoute })),
       ...borrowed.map((about) => ({
         about,
         text: 'Git ignores it, so both sides use the version in the working tree.',

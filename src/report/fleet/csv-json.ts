@@ -66,6 +66,7 @@ const columns: readonly Column[] = [
   ['subject', ({ subject }) => subject],
   ['ignoredQueues', ({ ignoredQueues = [] }) => ignoredQueues.map(nameQueue).join('; ')],
   toColumn('bill'),
+  ['needsReview', ({ needsReview = false }) => String(needsReview)],
 ];
 
 /**

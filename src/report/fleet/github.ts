@@ -4,6 +4,9 @@ import { stripControlCharacters } from '../text/wrap.ts';
 import { prepareProblems } from './row-problems.ts';
 import { describeAcceptEntry } from './remarks.ts';
 import { listTotalRows } from './totals.ts';
+import { describeUnseen } from './unseen.ts';
+import { groupBy } from '../group-by.ts';
+import { needsReview } from '../../gate/setting-edits.ts';
 import { describeVerdict } from './verdict.ts';
 import { describeIgnoredQueues } from '../sections/ignored-queues.ts';
 
@@ -21,13 +24,28 @@ interface Annotation {
  */
 export function renderFleetGithub(fleet: Fleet): string {
   const listProblems = prepareProblems(fleet);
-  const annotations = [...fleet.rows, ...listTotalRows(fleet)].flatMap((row) => annotationsOf(row, listProblems(row)));
+  const annotations = [
+    ...[...fleet.rows, ...listTotalRows(fleet)].flatMap((row) => annotationsOf(row, listProblems(row))),
+    ...annotateUnseen(fleet),
+  ];
   const errors = annotations.filter(({ command }) => command === 'error');
   const warnings = annotations.filter(({ command }) => command === 'warning');
   const notices = annotations.filter(({ command }) => command === 'notice');
   const summary = `${describeVerdict(fleet)}.`;
   return `${[...[...errors, ...warnings, ...notices].map(printWorkflowCommand), summary].join('\n')}\n`;
 }
+
+/** One annotation for each edit that the plans do not reflect, however many profiles it affects. */
+const annotateUnseen = ({ changes = [] }: Fleet): readonly Annotation[] =>
+  groupBy(
+    changes.flatMap(({ unseen = [] }) => unseen.filter(needsReview)),
+    (edit) => edit,
+  ).map(([edit]) => ({
+    command: 'warning',
+    title: 'dedup-planner: not judged',
+    place: { file: edit.file, ...(edit.line !== undefined && !edit.isDeleted && { line: edit.line }) },
+    text: describeUnseen(edit).text,
+  }));
 
 /** The annotations for one profile. `refused` marks a problem or budget that fails the run. */
 function annotationsOf(

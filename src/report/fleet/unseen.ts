@@ -11,14 +11,14 @@ const about = 'Not checked';
  * the old and the new value.
  */
 export function describeUnseen(edit: UnseenEdit): Remark {
-  const { kind, setting, file, input = '', base = 'not set', head = 'not set' } = edit;
+  const { kind, setting, file, isDeleted, input = '', base = 'not set', head = 'not set' } = edit;
   if (kind === 'removed-path')
     return { about, text: `The key "from" no longer names ${file}, so edits to those files are not checked.` };
   const place = printPlace(edit);
   if (kind === 'route')
     return {
-      about,
-      text: `An edit to ${place} affects ${setting}, and so may change which messages this service gets.`,
+      about: 'Not judged',
+      text: `${setting} (${place}${isDeleted ? ' in the baseline) was deleted' : ') was edited'}. Review it yourself.`,
     };
   return kind === 'unread'
     ? { about, text: `An edit to ${place} affects ${setting}, which the plan cannot read. Review it yourself.` }

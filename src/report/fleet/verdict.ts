@@ -17,8 +17,14 @@ function classify({ status, passes, findings, accepted = [] }: FleetRow): (typeo
 
 /** `2 passed (1 with warnings), 1 failed, 1 invalid`. */
 function countRows(rows: readonly FleetRow[]): string {
-  const warned = rows.filter((row) => classify(row) === 'passed' && row.status !== 'ok').length;
-  const note = warned === 0 ? '' : ` (${warned.toLocaleString('en')} with warnings)`;
+  const passed = rows.filter((row) => classify(row) === 'passed');
+  const notes = (
+    [
+      [passed.filter(({ needsReview }) => needsReview), 'to review'],
+      [passed.filter(({ status }) => status !== 'ok'), 'with warnings'],
+    ] as const
+  ).flatMap(([{ length }, label]) => (length === 0 ? [] : `${length.toLocaleString('en')} ${label}`));
+  const note = notes.length === 0 ? '' : ` (${notes.join(', ')})`;
   const parts = outcomes.flatMap((outcome) => {
     const count = rows.filter((row) => classify(row) === outcome).length;
     return count === 0 ? [] : `${count.toLocaleString('en')} ${outcome}${outcome === 'passed' ? note : ''}`;
@@ -36,10 +42,11 @@ export function describeVerdict(fleet: Fleet): string {
 
 /**
  * The status symbol of a profile. An arrow means that it passes without a guarantee: its finding is accepted, or its
- * design leaves duplicates.
+ * design leaves duplicates. A question mark means that it passes with an edit that was not judged.
  */
-export function markVerdict({ passes, status, summary: { safe }, protection }: FleetRow): string {
+export function markVerdict({ passes, needsReview, status, summary: { safe }, protection }: FleetRow): string {
   if (!passes) return '✗';
+  if (needsReview) return '?';
   if (status !== 'ok') return '!';
   // `safe` alone is not enough. It is true if the planner only recommends rewriting the effect as an upsert, although
   // the deployed handler then has no protection.

@@ -10,12 +10,20 @@ import { parseEmbeddedFiles } from './embedded.ts';
 import { couldAffectPlan } from './files/relevance.ts';
 import { listInactiveFiles, reportMissingBases, reportOtherEnvironment } from './other-environments.ts';
 import { disableOutputTopics } from './output-topics.ts';
+import { listDocumentResources } from './routes/document-resources.ts';
+import { ResourceGraph } from './routes/resource-graph.ts';
+import type { Resource } from './routes/resources.ts';
 import { listQueueMentions } from './routes/queue-readers.ts';
 import { connectRabbitmq } from './routes/rabbitmq.ts';
 import { readArmSections, isArmTemplate } from './shapes/azure.ts';
 import { isTerraform, readTerraform } from './shapes/terraform.ts';
 import { callsMessagingModule } from './shapes/terraform-contents.ts';
-import { isCloudFormationTemplate, readParameterFile, readCloudFormationSections } from './shapes/cloudformation.ts';
+import {
+  isCloudFormationTemplate,
+  openTemplateScope,
+  readParameterFile,
+  readResourceSections,
+} from './shapes/cloudformation.ts';
 import { avoidEnvironments, countOccurrences, nameContainers } from './identity.ts';
 import { connectionSections, mentionsBroker, reportUnusedKeys } from './shapes/connections.ts';
 import {
@@ -37,6 +45,7 @@ import { readComposeSections, isCompose, isKubernetes, readKubernetesSections } 
 import { isOwnProfile } from './shapes/own-profile.ts';
 import { readDefinitionSections, isRabbitmqDefinitions } from './shapes/rabbitmq.ts';
 import {
+  type IncludeReader,
   listIncludedFiles,
   isServerless,
   listMissingParts,
@@ -88,6 +97,8 @@ export interface Collection {
   readonly unselected: readonly string[];
   /** The names that would select a disabled section. */
   readonly disabled: readonly string[];
+  /** Evaluates all resources on the first call, including those of unknown types. */
+  readonly openGraph: () => ResourceGraph;
 }
 
 interface SourceFile extends SettingsFile {
@@ -168,10 +179,20 @@ export async function collect(
   const selectedEnvironments = selectedNames.filter((name) => isEnvironment(name, profiles));
   const otherDocuments = documents.filter((document) => !springDocuments.has(document));
   const spring = readSpring(applications, findLaunches(otherDocuments, contents), selectedEnvironments);
+  const includes = await parseServerlessIncludes(otherDocuments, texts, faults);
+  const readInclude: IncludeReader = (path, from) => includes.get(resolveRelativePath(path, from));
+  const folders = groupByFolder(otherDocuments);
+  // An included template is part of its service, and not a second stack.
+  const plainDocuments = otherDocuments.filter(
+    (each) => !isTerraform(each) && !(includes.has(each.file) && isCloudFormationTemplate(each.node)),
+  );
+  const listSiblings = ({ file }: TextDocument): readonly TextDocument[] => folders.get(folderOf(file)) ?? [];
   const namedSections = nameContainers([
     ...spring.sections,
     ...terraform.sections.map((section) => avoidEnvironments(section, profiles)),
-    ...(await extractSections(otherDocuments, texts, selectedNames, faults)),
+    ...plainDocuments.flatMap((each) =>
+      disable(extractSections(each, listSiblings(each), readInclude, selectedNames), each.disabled),
+    ),
   ]);
   const declaredSections = disableOutputTopics(namedSections, documents);
   const { sections: enabledSections, skipped: disabled } = skipDisabled(declaredSections, names);
@@ -198,14 +219,22 @@ export async function collect(
   ];
   const applied = [...(environmentResult.applied ?? []), ...terraform.variables.listApplied(), ...spring.applied];
   const environment = nameEnvironment(applied);
+  const markedSections = await markOverrides(sections, {
+    contents,
+    requested: selectedNames,
+    parse: (file) => readNodes(file, allDocuments, texts, selectedNames),
+    isClaimed: (file, name) => terraform.variables.ownsVariable(file, name),
+  });
+  let graph: ResourceGraph | undefined;
+  const listResources = (): readonly Resource[] => [
+    ...terraform.listResources(),
+    ...spring.bodies.map((body) => ({ name: undefined, place: body.place, body })),
+    ...plainDocuments.flatMap((each) => listDocumentResources(each, listSiblings(each), readInclude, selectedNames)),
+  ];
   return {
     files: listFiles(allDocuments, sections),
-    sections: await markOverrides(sections, {
-      contents,
-      requested: selectedNames,
-      parse: (file) => readNodes(file, allDocuments, texts, selectedNames),
-      isClaimed: (file, name) => terraform.variables.ownsVariable(file, name),
-    }),
+    sections: markedSections,
+    openGraph: () => (graph ??= new ResourceGraph(listResources(), markedSections)),
     faults,
     skipped: [
       ...terraform.skipped,
@@ -370,50 +399,20 @@ async function parseDocuments(
   return [...documents, ...embedded].map((document) => template?.resolve(document) ?? document);
 }
 
-/** Extracts the sections of all documents except Terraform files and Spring applications, which `collect` handles. */
-async function extractSections(
-  documents: readonly TextDocument[],
-  texts: ReadonlyMap<string, SourceFile>,
-  selectedNames: readonly string[],
-  faults: Fault[],
-): Promise<readonly SettingsSection[]> {
-  const includedContent = await parseServerlessIncludes(documents, texts, faults);
-  const sections: SettingsSection[] = [];
-  const folders = groupByFolder(documents);
-  for (const document of documents) {
-    // An included template is part of its service, and not a second stack.
-    if (isTerraform(document) || (includedContent.has(document.file) && isCloudFormationTemplate(document.node)))
-      continue;
-    const documentSections = extractDocumentSections(
-      document,
-      folders.get(folderOf(document.file)) ?? [],
-      includedContent,
-      selectedNames,
-    );
-    sections.push(...disable(documentSections, document.disabled));
-  }
-  return sections;
-}
-
 /**
  * Detects the format of a document and extracts its sections.
  * @param documents all documents in the same directory
- * @param includedContent the files that Serverless Framework configurations include, by name
  */
-function extractDocumentSections(
+function extractSections(
   document: TextDocument,
   documents: readonly TextDocument[],
-  includedContent: ReadonlyMap<string, Node>,
+  readInclude: IncludeReader,
   selectedNames: readonly string[],
 ): readonly SettingsSection[] {
   const { node } = document;
-  if (isCloudFormationTemplate(node)) return readCloudFormationSections(document, documents);
-  if (isServerless(node))
-    return readServerlessSections(
-      document,
-      (path, from) => includedContent.get(resolveRelativePath(path, from)),
-      selectedNames,
-    );
+  if (isCloudFormationTemplate(node))
+    return readResourceSections(node, openTemplateScope(document, documents), document.file);
+  if (isServerless(node)) return readServerlessSections(document, readInclude, selectedNames);
   if (isCompose(node)) return readComposeSections(document, indexEnvVariables(documents));
   if (isRabbitmqDefinitions(node)) return readDefinitionSections(node);
   if (isOwnProfile(node)) return [];

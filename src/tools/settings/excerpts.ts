@@ -5,7 +5,7 @@ import type { Excerpt } from '../../model/inputs.ts';
 import type { SettingsFile } from './syntax.ts';
 import type { Node, Place } from './tree.ts';
 
-const hash = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('base64');
+export const hash = (content: string | Uint8Array): string => createHash('sha256').update(content).digest('base64');
 
 export const hashFiles = (files: readonly SettingsFile[]): ReadonlyMap<string, string> =>
   new Map(files.map(({ name, bytes }) => [name, hash(bytes)]));
@@ -31,6 +31,13 @@ function split(node: Node): readonly [own: readonly Excerpt[], below: readonly N
     default:
       return [node.entries.map(({ key, place }) => quote(key, place)), node.entries.map(({ value }) => value)];
   }
+}
+
+/** A node and all that its value was computed from, each once. */
+export function listOrigins(root: Node): readonly Node[] {
+  const nodes = new Set([root]);
+  for (const node of nodes) for (const each of split(node)[1]) nodes.add(each);
+  return [...nodes];
 }
 
 /** Caches `listExcerpts`, because many services can refer to the same node, such as a module that could not be read. */

@@ -5,7 +5,7 @@
 // - variant: a combination of one alternative per part, which can be planned.
 // - layer: the profile inputs that come from the files, by path.
 // - family: a broker with all its clients.
-import type { Evidence, IgnoredQueue } from '../../model/inputs.ts';
+import type { Evidence, IgnoredQueue, QueueName, RouteResource } from '../../model/inputs.ts';
 import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
 import { addUnread, addUnreadSources, toTrace } from './add-unread.ts';
@@ -61,13 +61,14 @@ import { indexLinks } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
 import { type Misspelling, findMisspellings } from './misspelled.ts';
 import { leaveConflictsOpen, type Provenance, traceProvenance } from './module-instances.ts';
-import { listSteps } from './routes/steps.ts';
+import { listRouteResources } from './routes/route-text.ts';
+import { listSteps, readQueueName } from './routes/steps.ts';
 import { describeScope } from './scope.ts';
 import { listSecondary, markRead } from './secondary.ts';
 import { keepBroker, markQueued, type StatedBroker } from './stated-broker.ts';
 import { suggestSelection } from './suggestion.ts';
 import type { SettingsFile } from './syntax.ts';
-import { findDeclaredName, type UnreadSetting } from './section.ts';
+import type { UnreadSetting } from './section.ts';
 import type { Place } from './tree.ts';
 import { UnlinkedConsumers } from './unlinked-consumers.ts';
 import { createUnreadFinder, listSilent, type UnreadFinder } from './unread.ts';
@@ -267,7 +268,7 @@ interface GroupedSections {
   readonly unlinked: UnlinkedConsumers;
   readonly misspelled: readonly Misspelling[];
   /** The names that the queues have in their broker. */
-  readonly declared: ReadonlySet<string | undefined>;
+  readonly declared: readonly QueueName[];
   readonly skipped: readonly Fault[];
 }
 
@@ -282,7 +283,7 @@ function groupIntoParts(sections: Collection['sections'], names: readonly string
     findUnread,
     unlinked: new UnlinkedConsumers(parts, links),
     misspelled: findMisspellings(sections),
-    declared: new Set(sections.filter(({ kind }) => kind.part === 'source').map(findDeclaredName)),
+    declared: sections.flatMap((section) => (section.kind.part === 'source' ? [readQueueName(section, links)] : [])),
     skipped: reportFailureQueues(evaluations, parts, links),
   };
 }
@@ -348,6 +349,15 @@ function buildReading(
       const own = some.filter((alternative) => candidates.includes(alternative)).map(({ name }) => name);
       return provenance.hasCall ? [...new Set(own)] : own;
     };
+    const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
+      variantSettings.overridden.every(({ place }) => place !== defaultAt);
+    const unread = [...dropAnswered(all).flatMap(findUnread).filter(isInEffect), ...unlinked.report(all)];
+    const listResources = (): readonly RouteResource[] =>
+      listRouteResources(all, [...unread, ...collection.unread], {
+        graph: collection.openGraph(),
+        links,
+        hashes: collection.hashes,
+      });
     const variant = {
       names: nameChoices(all),
       readers: nameChoices(all.filter(({ part }) => part === 'source' || part === 'consumer')),
@@ -365,13 +375,12 @@ function buildReading(
         scope: describeScope(all, variantSettings, links, collection.environment),
         declared,
         route: all.flatMap((each) => listSteps(each, links)),
+        listResources,
         unread: [...traceWithoutWarning(all), ...unlinked.trace(all)],
       },
       findings: sortFindings([...reportMisspellings(typos), ...repeatFindings(checkSettings(layer), variantSettings)]),
     };
-    const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
-      variantSettings.overridden.every(({ place }) => place !== defaultAt);
-    return addUnread(variant, [...dropAnswered(all).flatMap(findUnread).filter(isInEffect), ...unlinked.report(all)]);
+    return addUnread(variant, unread);
   };
   const variants = combinations.map((all) => buildVariant(all, empty));
   const findings = sortFindings([

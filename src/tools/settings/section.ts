@@ -41,6 +41,8 @@ export interface UnreadSetting {
   readonly place: Place;
   /** The value of the setting. It is hashed, so that a comparison with a baseline detects edits to it. */
   readonly node?: Node | undefined;
+  /** For a Terraform module: the arguments of each instance, which a comparison with a baseline names one by one. */
+  readonly bodies?: readonly Node[];
   /** Precomputed hashes to use instead of `node`, for a value that is spread over several places. */
   readonly excerpts?: readonly Excerpt[];
   /** Why the setting was not read. Absent for a key that the planner does not know. */

@@ -4,19 +4,14 @@ import { lambdaMappingKind, sqsQueueKind } from '../../systems/sqs-settings.ts';
 import { toTrace } from './add-unread.ts';
 import { type Alternative, type Parts, sectionsIn } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
+import { listOrigins } from './excerpts.ts';
 import { findSectionBroker } from './links.ts';
 import type { UnreadSetting } from './section.ts';
-import { entriesOf, listOf, type Node } from './tree.ts';
+import { listOf, type Node } from './tree.ts';
 
 /** The resources that a value was computed from. */
-function listMentioned(root: Node): readonly string[] {
-  const nodes = new Set([root]);
-  for (const node of nodes) {
-    const parts = node.kind === 'list' ? node.items : entriesOf(node).map(({ value }) => value);
-    for (const each of 'sources' in node ? (node.sources ?? []) : parts) nodes.add(each);
-  }
-  return [...nodes].flatMap((node) => (node.kind === 'resource' ? node.id : []));
-}
+const listMentioned = (root: Node): readonly string[] =>
+  listOrigins(root).flatMap((node) => (node.kind === 'resource' ? node.id : []));
 
 const listIdleQueues = (all: readonly Alternative[]): readonly Alternative[] =>
   all.filter(({ isConsumed, heads: [head] }) => !isConsumed && head?.kind === sqsQueueKind && head.block !== undefined);

@@ -56,9 +56,25 @@ async function matchVariant(
     earlier.find(({ names }) => names.length > 0 && names.every((name) => head?.members?.includes(name))) ??
     // A Terraform for_each that can no longer be evaluated yields one queue, named after its block. Match that queue
     // with an earlier instance of the block.
-    earlier.find(({ members }) => others.length === 0 && queue !== undefined && members?.includes(queue));
+    earlier.find(({ members }) => others.length === 0 && queue !== undefined && members?.includes(queue)) ??
+    findRenamed(primary, head);
   // Drop the baseline's conflicts between settings, so that a change which resolves them can still be compared.
   return { names: [], layer: new Map(), findings: [], ...match, conflicts: [] };
+}
+
+/** If one queue is gone and `head` is the only new one, that has taken its place. */
+function findRenamed(
+  earlier: readonly SettingsVariant[],
+  head: SettingsVariant | undefined,
+): SettingsVariant | undefined {
+  const [before = [], after = []] = [earlier[0], head].map((variant) => variant?.evidence?.queues);
+  const [gone, added] = [
+    before.filter((name) => !after.includes(name)),
+    after.filter((name) => !before.includes(name)),
+  ];
+  const isOnly = (names: readonly string[], variant: SettingsVariant | undefined): boolean =>
+    names.length === 1 && names.every((name) => variant?.members?.includes(name));
+  return isOnly(added, head) ? earlier.find((variant) => isOnly(gone, variant)) : undefined;
 }
 
 /**

@@ -59,6 +59,7 @@ export const renewCounterpart = (counterpart: Counterpart, head: Profile): Count
     ? {
         kind: 'plan',
         ...renewBaseline(counterpart, head),
+        ...(counterpart.savedBy !== undefined && { savedBy: counterpart.savedBy }),
         ...(counterpart.renamedFrom !== undefined && { renamedFrom: counterpart.renamedFrom }),
       }
     : counterpart;

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { readProfile, readStandardInput } from '../../../files/profile-files.ts';
 import { findRepository, isInside, resolveLinks } from '../../../files/repository.ts';
 import { findSummedFigure } from '../../../gate/expression.ts';
+import { needsReview } from '../../../gate/setting-edits.ts';
 import {
   type Budget,
   type BudgetParser,
@@ -18,6 +19,7 @@ import {
   type ProfileVersion,
 } from '../../../gate/index.ts';
 import { type FleetFinding, type FleetRow, type Plan, plan } from '../../../model/index.ts';
+import type { Evidence, FileHashes } from '../../../model/inputs.ts';
 import {
   type FlagValue,
   InputError,
@@ -134,9 +136,10 @@ async function checkVariant(
     const change = compareVersions(row.profile, toVersion(baseline), head, renamedFrom);
     const { evidence } = planned.profile;
     return {
-      row,
+      row: change?.unseen?.some(needsReview) === true ? { ...row, needsReview: true } : row,
       contributor,
-      evidence: evidence && [toVersion(baseline)?.profile?.evidence ?? evidence, evidence],
+      evidence: evidence && [keepHashes(toVersion(baseline)?.profile?.evidence ?? evidence), keepHashes(evidence)],
+      isUncompared: evidence !== undefined && baseline.kind === 'plan' && baseline.savedBy !== undefined,
       change: change && { ...change, causes: findCauses(planned, judged, terms) },
       budgetChanges:
         baseline.kind === 'plan' ? compareBudgets(row.profile, readOwnBudgets(baseline, checker) ?? [], budgets) : [],
@@ -145,6 +148,9 @@ async function checkVariant(
     return { row: reportError(error, subject, checker.io) };
   }
 }
+
+/** The rest would keep the parsed files of every profile in memory. */
+const keepHashes = ({ files, unselected }: Evidence): FileHashes => ({ files, unselected });
 
 const listMetrics = ({ figures }: Budget): readonly string[] =>
   [...figures.values()].map(({ id }) => findSummedFigure(id) ?? id);

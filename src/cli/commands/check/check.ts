@@ -234,7 +234,7 @@ async function collectChanges(
   removed: Removals,
   budgetFile: string | undefined,
   checker: Checker,
-): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected' | 'borrowed'>> {
+): Promise<Pick<Fleet, 'changes' | 'budgetChanges' | 'differs' | 'unselected' | 'borrowed' | 'uncompared'>> {
   const { directories, revision, borrowed = [] } = checker.baseline;
   const invalid = results.filter(({ row }) => row.status === 'error');
   const changes = omitUndefined([
@@ -251,7 +251,8 @@ async function collectChanges(
     (await Promise.all(invalid.map(({ subject }) => wasInvalid(subject, checker)))).includes(false) ||
     removed.size > 0;
   const unselected = listUnselectedEdits(omitUndefined(results.map(({ evidence }) => evidence)));
-  return { changes, budgetChanges, differs, unselected, borrowed: [...borrowed] };
+  const uncompared = [...new Set(results.flatMap(({ row, isUncompared }) => (isUncompared ? row.profile : [])))];
+  return { changes, budgetChanges, differs, unselected, borrowed: [...borrowed], uncompared };
 }
 
 /** The profiles that exist only in the baseline directory and were not merely renamed, by file. */

@@ -1,7 +1,7 @@
 // A consumer is planned with each producer and connector of its files, but it is one service, with one row.
 import type { Contributor } from '../../../gate/total-groups.ts';
 import type { BudgetChange, CheckedChange, FleetRow } from '../../../model/index.ts';
-import type { Evidence } from '../../../model/inputs.ts';
+import type { FileHashes } from '../../../model/inputs.ts';
 import { groupBy } from '../../../report/group-by.ts';
 import type { Subject } from './subjects.ts';
 
@@ -13,16 +13,22 @@ export interface SubjectResult {
   readonly change?: CheckedChange | undefined;
   readonly budgetChanges?: readonly BudgetChange[];
   /**
-   * The hashes and unread settings of the configuration files, in the baseline and in the current version. Absent
+   * The hashes of the configuration files, in the baseline and in the current version. Absent
    * without such files. A new profile is its own baseline.
    */
-  readonly evidence?: readonly [base: Evidence, head: Evidence] | undefined;
+  readonly evidence?: readonly [base: FileHashes, head: FileHashes] | undefined;
+  /** The profile has configuration files, but its baseline is a saved plan, which has no record of their text. */
+  readonly isUncompared?: boolean;
 }
 
 const statuses = ['ok', 'warning', 'failure', 'error'];
 
 const weigh = ({ row, change }: SubjectResult): number =>
-  (row.status === 'error' ? 16 : 0) + (change ? 8 : 0) + (row.passes ? 0 : 4) + statuses.indexOf(row.status);
+  (row.status === 'error' ? 16 : 0) +
+  (change ? 8 : 0) +
+  (row.passes ? 0 : 4) +
+  (row.needsReview ? 0.5 : 0) +
+  statuses.indexOf(row.status);
 
 /** Keeps the result that most needs a review for each consumer, with the findings of the others. */
 export const mergeProducers = (results: readonly SubjectResult[]): readonly SubjectResult[] =>

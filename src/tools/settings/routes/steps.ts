@@ -1,13 +1,13 @@
 // Records what a route consists of, so that a comparison with a baseline can judge an edit that changes no input, such
 // as a deleted subscription. A section is the configuration of one resource.
-import type { MessageFilter, RouteStep } from '../../../model/inputs.ts';
+import type { FilterValue, MessageFilter, QueueName, RouteStep } from '../../../model/inputs.ts';
 import { snsSubscriptionKind } from '../../../systems/sns-settings.ts';
 import type { Alternative } from '../alternatives.ts';
 import type { Links } from '../evaluate.ts';
 import { listExcerpts } from '../excerpts.ts';
 import { findDeclaredName, type Line, parseEmbeddedJson, type SettingsSection } from '../section.ts';
+import { generatedSuffix, joinParts, splitText } from '../text-parts.ts';
 import { isEmpty, itemsOf, type Node, normalizeSettingName, type Place, scalar, textOf } from '../tree.ts';
-import { isKnown } from './rabbitmq-resources.ts';
 import { listFeeds } from './routes.ts';
 
 function toStep(role: RouteStep['role'], setting: string, place: Place, nodes: readonly Node[] = []): RouteStep {
@@ -29,20 +29,19 @@ const describeSetting = (role: RouteStep['role'], lines: readonly Line[]): reado
 
 const routingKeys = /^(?:source|routing_?key|type|pattern|priority|apply.?to|arguments\..*)$/i;
 const filterKeys = /^filter_?(?:policy|criteria|patterns)(?:$|\.)/i;
-/** They decide in what form messages arrive, or whether dead letters do. No plan depends on them. */
-const watchedKeys = /^(?:raw_?message_?delivery|replay_?policy|redrive_?allow_?policy|forward_\w*to)(?:$|\.)/i;
+const nameKeys = /^(?:queue_?|topic_?)?name(?:_prefix)?$/i;
 
-/** The values that a filter allows, as text that does not depend on the variables they come from. */
-function listAllowed(node: Node): readonly string[] {
+/** Whether the gate compares a line by its meaning: the name of a queue, or which messages a feed takes. */
+export const isJudgedByRoute = ({ kind, routing }: SettingsSection, { name }: Line): boolean =>
+  (kind.part === 'source' && nameKeys.test(name)) ||
+  (kind === snsSubscriptionKind && filterKeys.test(name)) ||
+  (routing !== undefined && /^routing_?key$/i.test(name));
+
+function readFilter(node: Node): FilterValue {
   const value = parseEmbeddedJson(node);
-  if (value.kind === 'list') return value.items.map((item) => listAllowed(item).join());
-  if (value.kind === 'mapping') return value.entries.map((entry) => `${entry.key}=${listAllowed(entry.value).join()}`);
-  return [
-    textOf(value) ??
-      listExcerpts(value)
-        .map(({ digest }) => digest)
-        .join(),
-  ];
+  if (value.kind === 'list') return value.items.map(readFilter);
+  if (value.kind === 'mapping') return new Map(value.entries.map((entry) => [entry.key, readFilter(entry.value)]));
+  return value.kind === 'scalar' ? value.value : JSON.stringify(splitText(value));
 }
 
 /** An SNS filter needs each of its keys to match. */
@@ -54,7 +53,7 @@ function describeFeed(feed: SettingsSection, links: Links): RouteStep {
   const origin = topic ? (findDeclaredName(topic) ?? '') : (links.target(feed, 'sns topic') ?? '');
   const filter: MessageFilter = {
     ...(feed.routing ?? { origin, key: '#' }),
-    conditions: new Map(filters.map(({ name, node }) => [`${part} ${name.replace(/^[^.]*/, '')}`, listAllowed(node)])),
+    conditions: new Map(filters.map(({ name, node }) => [`${part} ${name.replace(/^[^.]*/, '')}`, readFilter(node)])),
   };
   const routing = [feed, ...links.targets(feed, 'exchange')].flatMap((each) => pickLines(each, routingKeys));
   const lines = [...routing, ...filters, ...scope];
@@ -66,9 +65,7 @@ function describeFeed(feed: SettingsSection, links: Links): RouteStep {
 function describeConsumer(consumer: SettingsSection): RouteStep {
   const lines = pickLines(consumer, filterKeys);
   const patterns = lines.flatMap(({ name, node }) =>
-    itemsOf(node)
-      .flatMap(listAllowed)
-      .map((text) => `${name.replace(/^.*?pattern/i, '')} ${text}`),
+    itemsOf(node).map((item) => new Map([[name.replace(/^.*?pattern/i, ''), readFilter(item)]])),
   );
   const conditions = new Map(lines.length === 0 ? [] : [['patterns', patterns]]);
   return { ...describe('consumer', consumer, lines), filter: { origin: '', key: '#', conditions } };
@@ -82,18 +79,39 @@ function listPermissions(queue: SettingsSection, links: Links): readonly RouteSt
   return [
     ...links.referrers(queue, 'access').map((each) => describe('permission', each, pickLines(each, /^policy/i))),
     ...describeSetting('permission', pickLines(queue, /^policy(?:$|\.)/)),
-    ...describeSetting('watched', key).map((step) => (isManaged ? { ...step, fault } : step)),
+    ...describeSetting('evaluated', isManaged ? key : []).map((step) => ({ ...step, fault })),
   ];
 }
 
+function readOwnName(section: SettingsSection): QueueName {
+  const { block, name = '', keyCase } = section;
+  const line = pickLines(section, nameKeys).at(-1);
+  if (line !== undefined) return [...splitText(line.node), /prefix$/.test(line.name) ? generatedSuffix : ''];
+  // CloudFormation derives a name from the logical ID, and a Kubernetes operator takes that of the resource.
+  return [block ? '' : name, keyCase ? generatedSuffix : ''];
+}
+
+/** What identifies a queue in its broker. A subscription is one of its topic, and a FIFO queue ends in `.fifo`. */
+export function readQueueName(queue: SettingsSection, links: Links): QueueName {
+  const topic = links.linked(queue, 'topic');
+  const own = joinParts(readOwnName(queue));
+  const isFifo = pickLines(queue, /^fifo_?queue$/i).some(({ node }) => textOf(node) === 'true');
+  const suffix = isFifo && !JSON.stringify(own).includes('.fifo') ? '.fifo' : '';
+  const unknownTopic = { expression: 'topic', constants: [] };
+  const scope =
+    links.target(queue, 'topic') === undefined ? [] : [...(topic ? readOwnName(topic) : [unknownTopic]), '/'];
+  return joinParts([...scope, ...own, suffix]);
+}
+
 /** A queue that gets another name is deleted and created again. */
-function describeQueue(role: RouteStep['role'], queue: SettingsSection): RouteStep {
-  const name = findDeclaredName(queue);
+function describeQueue(role: RouteStep['role'], queue: SettingsSection, links: Links): RouteStep {
   const setting = role === 'dead letters' ? 'the dead-letter queue' : 'the queue';
-  const place = pickLines(queue, /^(?:queue)?name$/i)[0]?.place ?? queue.place;
-  return isKnown(name)
-    ? { ...toStep(role, setting, queue.place, [scalar(name, place)]), name }
-    : toStep(role, setting, queue.place);
+  if (queue.kind.part !== 'source' || (queue.ids.length === 0 && findDeclaredName(queue) === undefined))
+    return toStep(role, setting, queue.place);
+  const name = readQueueName(queue, links);
+  const [line] = pickLines(queue, nameKeys);
+  const place = line?.place ?? queue.place;
+  return { ...toStep(role, setting, queue.place, [scalar(JSON.stringify(name), place)]), name };
 }
 
 function listDeadLetterSteps(
@@ -103,7 +121,7 @@ function listDeadLetterSteps(
 ): readonly RouteStep[] {
   const isPartlyLost = links.target(queue, 'some dead letters') !== undefined;
   return [
-    ...[...keepers, ...links.targets(queue, 'retry')].map((each) => describeQueue('dead letters', each)),
+    ...[...keepers, ...links.targets(queue, 'retry')].map((each) => describeQueue('dead letters', each, links)),
     ...links.targets(queue, 'dead-letter step').map((each) => ({
       ...describe('evaluated', each, pickLines(each, routingKeys)),
       ...(isPartlyLost && { fault: 'dead letters with some routing keys reach no queue' }),
@@ -126,14 +144,13 @@ export function listSteps(
   const keepers = evaluations.flatMap(({ section, isDeadLetter }) => (isDeadLetter ? section : []));
   const readers = [...links.referrers(queue, 'queue').map(({ place }) => place), ...(queue.readers ?? [])];
   return [
-    describeQueue('evaluated', queue),
+    describeQueue('evaluated', queue, links),
     ...feeds.map((feed) => describeFeed(feed, links)),
     ...(links.referrers(queue, 'target').length > 0 ? listPermissions(queue, links) : []),
     ...feeds
       .filter(({ kind }) => kind === snsSubscriptionKind)
       .flatMap((each) => pickLines(each, /^redrive_?policy/i).slice(0, 1))
       .map(({ name, place }) => toStep('undelivered', name.replace(/\..*/, ''), place)),
-    ...[...feeds, queue, ...keepers].flatMap((each) => describeSetting('watched', pickLines(each, watchedKeys))),
     ...(consumer ? [describeConsumer(consumer)] : []),
     ...readers.map((place) => toStep('reader', 'the consumers that share the queue', place)),
     ...listDeadLetterSteps(queue, keepers, links),

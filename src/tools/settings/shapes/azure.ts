@@ -1,6 +1,7 @@
 // Reads Azure Resource Manager (ARM) templates. Each known resource becomes a section: the settings of one queue, topic
 // or namespace.
 import { disable } from '../disabled.ts';
+import type { Resource } from '../routes/resources.ts';
 import { kindOfResource, type SettingsSection, sectionOf } from '../section.ts';
 import {
   at,
@@ -41,29 +42,40 @@ const readParameterValues = (node: Node): readonly SettingEntry[] =>
   });
 
 /**
- * The sections of a template's resources, including child resources and the nested templates that Bicep modules compile
- * to. `siblings` are the documents in the same directory, which are searched for parameter files.
+ * A template's resources, including child resources and the nested templates that Bicep modules compile to. `siblings`
+ * are the documents in the same directory, which are searched for parameter files.
  */
-export function readArmSections(document: TextDocument, siblings: readonly TextDocument[]): readonly SettingsSection[] {
-  const { node, file } = document;
+function evaluateResources(
+  { node, file }: TextDocument,
+  siblings: readonly TextDocument[],
+): readonly (Resource & { readonly type: string; readonly id: string; readonly isDisabled: boolean })[] {
   const parameterValues = mergeParameterValues(
     siblings.flatMap((other) => (isArmTemplate(other.node) ? [] : readParameterValues(other.node))),
   );
-  return listResources({ node, parameterValues }, '').flatMap(
-    ({ type, resource, template }): readonly SettingsSection[] => {
-      const kind = kindOfResource(type);
-      const body = resolveValue(template, resource, 0);
-      if (kind === undefined || body.kind !== 'mapping') return [];
-      // A name is a path or an expression that starts with the namespace. Its last segment is the entity's own name.
-      const name = /([\w.-]+)'?\)*\]?$/.exec(textOf(at(resource, 'name')) ?? '')?.[1];
-      const ids = [`${file}#${type} ${textOf(at(resource, 'name')) ?? resource.place.line}`];
-      return disable(
-        [sectionOf(kind, body, { name, ids, client: kind.id })],
-        isResourceDisabled(template, resource) ? 'its condition is false' : undefined,
-      );
-    },
-  );
+  return listDeclarations({ node, parameterValues }, '').map(({ type, resource, template }) => ({
+    type,
+    // A name is a path or an expression that starts with the namespace. Its last segment is the entity's own name.
+    name: /([\w.-]+)'?\)*\]?$/.exec(textOf(at(resource, 'name')) ?? '')?.[1],
+    id: `${file}#${type} ${textOf(at(resource, 'name')) ?? resource.place.line}`,
+    place: resource.place,
+    body: resolveValue(template, resource, 0),
+    isDisabled: isResourceDisabled(template, resource),
+  }));
 }
+
+export const listArmResources = (document: TextDocument, siblings: readonly TextDocument[]): readonly Resource[] =>
+  evaluateResources(document, siblings).filter(({ isDisabled }) => !isDisabled);
+
+export const readArmSections = (
+  document: TextDocument,
+  siblings: readonly TextDocument[],
+): readonly SettingsSection[] =>
+  evaluateResources(document, siblings).flatMap(({ type, name, id, body, isDisabled }) => {
+    const kind = kindOfResource(type);
+    if (kind === undefined || body.kind !== 'mapping') return [];
+    const section = sectionOf(kind, body, { name, ids: [id], client: kind.id });
+    return disable([section], isDisabled ? 'its condition is false' : undefined);
+  });
 
 /** A template with the parameter values that were passed to it. */
 interface Template {
@@ -78,15 +90,15 @@ function isResourceDisabled(template: Template, resource: Node): boolean {
   return template.isDisabled === true || textOf(condition && resolveValue(template, condition, 0)) === 'false';
 }
 
-interface Resource {
+interface Declaration {
   readonly type: string;
   readonly resource: Node;
   readonly template: Template;
 }
 
 /** Lists resources recursively with their full types. A child resource's type is relative to that of its parent. */
-function listResources(template: Template, parentType: string, parent = template.node): readonly Resource[] {
-  return resourcesOf(parent).flatMap((resource): readonly Resource[] => {
+function listDeclarations(template: Template, parentType: string, parent = template.node): readonly Declaration[] {
+  return resourcesOf(parent).flatMap((resource): readonly Declaration[] => {
     const declaredType = textOf(at(resource, 'type')) ?? '';
     const type = isFullType(declaredType) ? declaredType : `${parentType}/${declaredType}`;
     const nestedTemplate = at(resource, 'properties', 'template');
@@ -95,12 +107,12 @@ function listResources(template: Template, parentType: string, parent = template
       const parameterValues = new Map(
         passedParameters.map(({ key, value }) => [key, resolveValue(template, value, 0)]),
       );
-      return listResources(
+      return listDeclarations(
         { node: nestedTemplate, parameterValues, isDisabled: isResourceDisabled(template, resource) },
         '',
       );
     }
-    return [{ type, resource, template }, ...listResources(template, type, resource)];
+    return [{ type, resource, template }, ...listDeclarations(template, type, resource)];
   });
 }
 

@@ -3,6 +3,7 @@
 import { eventTargetKind } from '../../../systems/eventbridge-settings.ts';
 import { snsSubscriptionKind, snsTopicKind } from '../../../systems/sns-settings.ts';
 import { disable } from '../disabled.ts';
+import type { Resource } from '../routes/resources.ts';
 import { kindById, kindOfResource, markPartial, rejectKeys, type SettingsSection, sectionOf } from '../section.ts';
 import {
   at,
@@ -89,7 +90,7 @@ export class TemplateScope {
       case 'call GetAtt':
         return { kind: 'resource', id: (textOf(first) ?? '').split('.')[0] ?? '', place };
       case 'call Sub':
-        return this.#resolveSub(textOf(first) ?? '', second, place, depth);
+        return this.#resolveSub(textOf(first) ?? '', second, place, depth, dependencies);
       case 'call If': {
         const comparedValues: Node[] = [];
         const condition = this.#evaluateCondition(textOf(first) ?? '', depth, comparedValues);
@@ -130,6 +131,7 @@ export class TemplateScope {
       }
       case 'call Join': {
         const parts = itemsOf(second).map((item) => this.resolve(item, depth + 1));
+        dependencies.push(...parts);
         const resource = parts.find((part) => part.kind === 'resource');
         if (resource !== undefined) return resource;
         const unresolvedValue = parts.find((part) => part.kind === 'unresolved');
@@ -165,13 +167,20 @@ export class TemplateScope {
   }
 
   /** Evaluates `Fn::Sub`. If the text mentions a resource, as an ARN does, the result is a reference to it. */
-  #resolveSub(text: string, variableMap: Node | undefined, place: Place, depth: number): Node {
+  #resolveSub(
+    text: string,
+    variableMap: Node | undefined,
+    place: Place,
+    depth: number,
+    dependencies: (Node | undefined)[],
+  ): Node {
     const names = [...text.matchAll(/\$\{([^!}][^}]*)\}/g)].map(([, name = '']) => name.trim());
     const values = names.map((name): Node => {
       const variable = at(variableMap, name);
       if (variable !== undefined) return this.resolve(variable, depth + 1);
       return this.#resolveRef(name.split('.')[0] ?? '', place, depth + 1);
     });
+    dependencies.push(...values);
     const resource = values.find((value) => value.kind === 'resource' && !value.id.startsWith('AWS::'));
     if (resource !== undefined) return resource;
     const unresolvedValue = values.find((value) => value.kind === 'unresolved');
@@ -253,16 +262,29 @@ export function mergeParameterValues(entries: readonly SettingEntry[]): Readonly
   return values;
 }
 
-/** The sections of a template. `siblings`, the documents in its directory, are searched for parameter files. */
-export function readCloudFormationSections(
-  document: TextDocument,
-  siblings: readonly TextDocument[],
-): readonly SettingsSection[] {
-  const parameterValues = mergeParameterValues(
-    siblings.flatMap(({ node }) => (isCloudFormationTemplate(node) ? [] : readParameterFile(node))),
+/** `siblings`, the documents in the template's directory, are searched for parameter files. */
+export const openTemplateScope = ({ node }: TextDocument, siblings: readonly TextDocument[]): TemplateScope =>
+  new TemplateScope(
+    node,
+    mergeParameterValues(
+      siblings.flatMap((other) => (isCloudFormationTemplate(other.node) ? [] : readParameterFile(other.node))),
+    ),
   );
-  return readResourceSections(document.node, new TemplateScope(document.node, parameterValues), document.file);
-}
+
+/** All resources that a template deploys, with their attributes and properties side by side. */
+export const listTemplateResources = (
+  document: Node,
+  scope: Pick<TemplateScope, 'resolve' | 'isFalse'>,
+  file: string,
+): readonly Resource[] =>
+  entriesOf(at(document, 'Resources')).flatMap(({ key, value, place }) => {
+    if (scope.isFalse(textOf(at(value, 'Condition')) ?? '')) return [];
+    const entries = entriesOf(scope.resolve(value)).flatMap((entry) =>
+      entry.key === 'Properties' && entry.value.kind === 'mapping' ? entry.value.entries : entry,
+    );
+    const type = textOf(at(value, 'Type')) ?? '';
+    return { type, name: key, id: `${file}#${key}`, place, body: mapping(entries, place) };
+  });
 
 /**
  * The sections for a document's `Resources`. The Serverless reader passes a `scope` that also expands its variables.

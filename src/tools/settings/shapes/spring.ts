@@ -45,6 +45,8 @@ export interface SpringReading {
   readonly unread: readonly UnreadSetting[];
   /** The active profiles that have a file, a document or a group. */
   readonly applied: readonly string[];
+  /** The properties that each application runs with. */
+  readonly bodies: readonly SettingMapping[];
 }
 
 /** How many containers are considered one by one for an application. With more, the cost would be quadratic. */
@@ -70,6 +72,7 @@ export function readSpring(
     sections: [...readings.flatMap(({ sections }) => sections), ...unassigned.flatMap(readLaunchSections)],
     unread: readings.length === 1 ? readings.flatMap(({ unread }) => unread) : [],
     applied: readings.flatMap(({ applied }) => applied),
+    bodies: readings.flatMap(({ bodies }) => bodies),
   };
 }
 
@@ -126,6 +129,7 @@ function readApplication(
       sections: disable(isDeployed ? sections.map(markDeployed) : sections, disabled),
       unread: sections.length === 0 && isConnected ? environment.unread : [],
       applied: listProfiles(application).filter((each) => each !== 'default' && environment.active?.includes(each)),
+      bodies: disabled === undefined ? [mapping(environment.properties, body.place)] : [],
     };
   };
   const configuring = launches.filter(({ container }) => container !== undefined).flatMap(readLaunchSections);
@@ -145,7 +149,8 @@ function readApplication(
       return { ...section, name: own?.name ?? safeName(container) ?? section.kind.id };
     }),
   );
-  return { sections, unread: [], applied: readings.flatMap(({ applied }) => applied) };
+  const [applied, bodies] = [readings.flatMap((each) => each.applied), readings.flatMap((each) => each.bodies)];
+  return { sections, unread: [], applied, bodies };
 }
 
 const toBody = ({ replaced, properties }: SpringEnvironment): SettingMapping =>

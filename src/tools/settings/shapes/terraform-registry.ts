@@ -1,5 +1,6 @@
 // Describes modules of the Terraform registry by the plain resources that a call creates, because their source is not
 // downloaded. The tables follow the current major versions, and also have the output names of earlier ones.
+import { generatedSuffix } from '../text-parts.ts';
 import { at, type Node, textOf } from '../tree.ts';
 
 /** Whether a boolean argument that defaults to false is true. Undefined if the files do not determine it. */
@@ -58,10 +59,11 @@ const inheritInDlq = (...names: readonly string[]): RegistryResource['attributes
 /** The modules add the `.fifo` that AWS requires. With `use_name_prefix`, the provider completes the name. */
 const deriveName = (argument: string, fifo: string, suffix = ''): Source => ({
   argument,
-  convert: (text, isOn) =>
-    isOn('use_name_prefix') === false && isOn(fifo) !== undefined
-      ? `${text.replace(/\.fifo$/, '')}${suffix}${isOn(fifo) === true ? '.fifo' : ''}`
-      : undefined,
+  convert: (text, isOn) => {
+    const [isPrefix, isFifo] = [isOn('use_name_prefix'), isOn(fifo)];
+    if (isPrefix === undefined || isFifo === undefined) return undefined;
+    return `${text.replace(/\.fifo$/, '')}${suffix}${isPrefix ? `-${generatedSuffix}` : ''}${isFifo ? '.fifo' : ''}`;
+  },
 });
 
 const [target, receives] = ['redrive_policy.deadLetterTargetArn', 'redrive_policy.maxReceiveCount'];

@@ -1,10 +1,9 @@
 // Reports Terraform `module` blocks (calls) whose source could not be read, and finds the queues that they may affect.
 import type { Fault } from '../../../errors/input-error.ts';
 import type { UnreadSetting } from '../section.ts';
-import { listOf, type Node, type Place, type SettingEntry } from '../tree.ts';
+import { entriesOf, listOf, mapping, type Node, type Place, type SettingEntry } from '../tree.ts';
 import { findLocalSource } from './terraform-modules.ts';
 import type { DeclaredSection } from './terraform-names.ts';
-import { omitHarmlessArguments } from './terraform-relevance.ts';
 import type { TerraformScope } from './terraform-scope.ts';
 
 /** A call or argument that was not read, with the module instance that has it. */
@@ -26,11 +25,20 @@ export const reportUnread = ({ key, value, place }: SettingEntry): Fault => ({
   message: `the source of the Terraform module "${key}" ${explainSource(value)}`,
 });
 
+/** Evaluates a block. A known `count` or `for_each` is left out, because each of its instances is compared. */
+export function resolveArguments(block: Node, scope: TerraformScope): Node {
+  const entries = entriesOf(scope.resolve(block));
+  return mapping(
+    entries.filter(({ key, value }) => !/^(?:count|for_each)$/.test(key) || value.kind === 'unresolved'),
+    block.place,
+  );
+}
+
 export const describeUnreadCall = ({ key, value, place }: SettingEntry, scope: TerraformScope): UnreadSetting => ({
   setting: `module "${key}"`,
   place,
   reason: `its source ${explainSource(value)}`,
-  node: scope.resolve(omitHarmlessArguments(value)),
+  bodies: [scope.resolve(value)],
 });
 
 /**
@@ -44,16 +52,25 @@ export function assignUnread(
   const isQueue = ({ section }: DeclaredSection): boolean => section.kind.part === 'source' && !section.disabled;
   const withQueues = new Set(declared.filter(isQueue).flatMap(({ scope }) => scope.listCalls()));
   // The instances of a block share its place, and become one entry.
-  const owned = new Map<object | undefined, Map<Place, readonly [UnreadSetting, Node[]]>>();
+  const owned = new Map<object | undefined, Map<Place, UnreadSetting[]>>();
   for (const { scope, unread } of calls) {
     const owner = scope.listCalls().findLast((call) => withQueues.has(call));
-    const blocks = owned.get(owner) ?? new Map<Place, readonly [UnreadSetting, Node[]]>();
-    const [first, nodes] = blocks.get(unread.place) ?? [unread, []];
-    if (unread.node !== undefined) nodes.push(unread.node);
-    owned.set(owner, blocks.set(unread.place, [first, nodes]));
+    const blocks = owned.get(owner) ?? new Map<Place, UnreadSetting[]>();
+    const instances = blocks.get(unread.place) ?? [];
+    instances.push(unread);
+    owned.set(owner, blocks.set(unread.place, instances));
   }
   const describe = (owner: object | undefined): readonly UnreadSetting[] =>
-    [...(owned.get(owner) ?? [])].map(([place, [first, nodes]]) => ({ ...first, node: listOf(nodes, place) }));
+    [...(owned.get(owner) ?? [])].flatMap(([place, all]) =>
+      all.slice(0, 1).map((first) => ({
+        ...first,
+        node: listOf(
+          all.flatMap(({ node }) => node ?? []),
+          place,
+        ),
+        bodies: all.flatMap(({ bodies = [] }) => bodies),
+      })),
+    );
   const sections = declared.map((each) => {
     const unread = isQueue(each) ? each.scope.listCalls().flatMap(describe) : [];
     return unread.length === 0 ? each : { ...each, section: { ...each.section, unread } };

@@ -1,0 +1,82 @@
+// Compares every argument on the route of a service between the baseline (`base`) and the change (`head`), and lists
+// the edits that no plan and no rule takes into account.
+import type { SettingEdit } from '../model/index.ts';
+import type { Evidence, Profile, RouteArgument, RouteResource } from '../model/inputs.ts';
+import { locateEdit, subtract } from './edit-location.ts';
+
+/** Something in the baseline and after the change. */
+type Sides<Item> = readonly [before: readonly Item[], after: readonly Item[]];
+
+function pairBy<Item>(sides: Sides<Item>, identify: (item: Item) => string): readonly Sides<Item>[] {
+  const pairs = new Map<string, readonly [Item[], Item[]]>();
+  for (const side of [0, 1] as const)
+    for (const item of sides[side]) {
+      const pair = pairs.get(identify(item)) ?? [[], []];
+      pair[side].push(item);
+      pairs.set(identify(item), pair);
+    }
+  return [...pairs.values()];
+}
+
+/** Resources are paired by their labels. Those of one kind whose labels have changed are compared together. */
+function pairResources(sides: Sides<RouteResource>): readonly Sides<RouteResource>[] {
+  const pairs = pairBy(sides, ({ kind, label }) => `${kind}\n${label}`);
+  const isPaired = (pair: Sides<RouteResource>): boolean => pair.every(({ length }) => length > 0);
+  const rest = pairs.filter((pair) => !isPaired(pair));
+  return [
+    ...pairs.filter(isPaired),
+    ...pairBy([rest.flatMap(([before]) => before), rest.flatMap(([, after]) => after)], ({ kind }) => kind),
+  ];
+}
+
+/** An edit that may be a deletion. Its line is then that of the baseline. */
+export type UnjudgedEdit = SettingEdit & { readonly isDeleted?: true };
+
+const describe = ({ setting, file, line }: RouteArgument | RouteResource, isDeleted: boolean): UnjudgedEdit => ({
+  setting,
+  file,
+  line,
+  ...(isDeleted && { isDeleted }),
+});
+
+function compareArgument(base: Profile, head: Profile, [before, after]: Sides<RouteArgument>): readonly UnjudgedEdit[] {
+  const [removed, added] = [subtract(before, after), subtract(after, before)];
+  const first = (added.length > 0 ? added : removed).find(({ isJudged }) => !isJudged);
+  if (first === undefined || (first.isImplicit && Math.min(removed.length, added.length) === 0)) return [];
+  if (added.length === 0) return [describe(first, true)];
+  // The edited line can be that of a variable.
+  const edit = removed.length === 0 ? undefined : locateEdit(base, head, removed, added);
+  return [edit?.line === undefined ? describe(first, false) : edit];
+}
+
+function compareResources(
+  base: Profile,
+  head: Profile,
+  [before, after]: Sides<RouteResource>,
+): readonly UnjudgedEdit[] {
+  const [was = [], is = []] = [before, after].map((side) => side.flatMap((each) => each.arguments));
+  const edits = pairBy([was, is], ({ key }) => key).flatMap((pair) => compareArgument(base, head, pair));
+  // A resource of which nothing is judged is named as a whole when it is added or deleted.
+  const isWhole = (before.length === 0 || after.length === 0) && [...was, ...is].every(({ isJudged }) => !isJudged);
+  return isWhole && edits.length > 1 ? [...before, ...after].map((each) => describe(each, after.length === 0)) : edits;
+}
+
+/** The resources of one side, without the files that only its own `from` names. Those were not edited. */
+function listComparable(own: Evidence, other: Evidence): readonly RouteResource[] {
+  const { paths = [] } = other;
+  const hasMorePaths = (own.paths?.length ?? 0) > paths.length && paths.every((path) => own.paths?.includes(path));
+  const resources = own.listResources?.() ?? [];
+  if (!hasMorePaths) return resources;
+  return resources.map((each) => ({ ...each, arguments: each.arguments.filter(({ file }) => other.files.has(file)) }));
+}
+
+export function listUnjudgedEdits(base: Profile, head: Profile): readonly UnjudgedEdit[] {
+  const [before, after] = [base.evidence, head.evidence];
+  if (before === undefined || after === undefined) return [];
+  const isUnedited =
+    before.files.size === after.files.size && [...after.files].every(([file, hash]) => before.files.get(file) === hash);
+  if (isUnedited) return [];
+  return pairResources([listComparable(before, after), listComparable(after, before)]).flatMap((pair) =>
+    compareResources(base, head, pair),
+  );
+}

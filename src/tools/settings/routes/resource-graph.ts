@@ -1,0 +1,151 @@
+// Finds the resources that belong to a route: those that declare its queues and clients, and those that are connected
+// to them. A section is the configuration of one queue, topic, function, client or server.
+import { concernsMessages, isHarmless, listNamedBrokers } from '../../../systems/route-keys.ts';
+import { listOrigins } from '../excerpts.ts';
+import { findDeclaredName, type SettingsSection } from '../section.ts';
+import { type Node, type Place, textOf } from '../tree.ts';
+import { type Leaf, listArguments, type Resource } from './resources.ts';
+
+/** A resource with its place among the others. */
+export interface Vertex extends Resource {
+  readonly leaves: readonly Leaf[];
+  /** The sections that it declares. */
+  readonly sections: SettingsSection[];
+  /** The resources that it refers to, each with the key that does. */
+  readonly targets: Map<Vertex, string>;
+  readonly referrers: Set<Vertex>;
+}
+
+function append<Key, Item>(index: Map<Key, Item[]>, key: Key, item: Item): void {
+  const items = index.get(key) ?? [];
+  items.push(item);
+  index.set(key, items);
+}
+
+/** Where a value is written, and where its variables are. */
+export const listPlaces = (node: Node): readonly Place[] =>
+  listOrigins(node).flatMap((each) => (each.kind === 'scalar' && each.from ? [each.place, each.from] : each.place));
+
+const listIds = (node: Node): readonly string[] => {
+  if (node.kind === 'resource') return [node.id];
+  if (node.kind === 'unresolved') return node.refersTo === undefined ? [] : [node.refersTo];
+  return [...(textOf(node) ?? '').matchAll(/<([^<>]+)>/g)].map(([, id = '']) => id);
+};
+
+/** A bare name counts only where a queue or another resource is expected, because a table can have the same name. */
+function listNames(type: string, { path }: Leaf, node: Node): readonly string[] {
+  const words = (textOf(node) ?? '').split(/[/:',= ]+/);
+  const key = [type, ...path].join(' ');
+  return words.length > 1 || concernsMessages(key) || /ref|config_?map/i.test(path.join()) ? words : [];
+}
+
+export class ResourceGraph {
+  readonly #byId = new Map<string, Vertex>();
+  readonly #bySection = new Map<SettingsSection, Vertex[]>();
+  /** The resources that name a broker, but neither declare a section nor refer to one, by that broker. */
+  readonly #loose = new Map<string, Vertex[]>();
+
+  constructor(resources: readonly Resource[], sections: readonly SettingsSection[]) {
+    const vertices = resources.map((each): Vertex => ({
+      ...each,
+      leaves: listArguments(each),
+      sections: [],
+      targets: new Map(),
+      referrers: new Set(),
+    }));
+    for (const vertex of vertices) if (vertex.id !== undefined) this.#byId.set(vertex.id, vertex);
+    this.#assign(sections, vertices);
+    const relevant = vertices.filter((each) => each.sections.length > 0 || !isHarmless([each.type ?? '']));
+    this.#link(relevant);
+    for (const vertex of relevant) {
+      if ([vertex, ...vertex.targets.keys()].some((each) => each.sections.length > 0)) continue;
+      const keys = [vertex.type, ...vertex.leaves.flatMap(({ path }) => path)].join(' ');
+      for (const broker of vertex.type === undefined ? [''] : listNamedBrokers(keys))
+        append(this.#loose, broker, vertex);
+    }
+  }
+
+  /** The resource with this id, or the one that it is a part of. */
+  find(id: string): Vertex | undefined {
+    const parent = id.replace(/[. ][^. /#]*$/, '');
+    return this.#byId.get(id) ?? (parent === id ? undefined : this.find(parent));
+  }
+
+  /** The resources that declare a section. A client can have settings in several files. */
+  listOwners(section: SettingsSection): readonly Vertex[] {
+    return this.#bySection.get(section) ?? [];
+  }
+
+  /**
+   * The resources of a route, and all that nothing but this route accounts for.
+   * @param heads its queue and consumer, which it shares with no other route
+   */
+  listConnected(route: ReadonlySet<SettingsSection>, heads: readonly SettingsSection[]): ReadonlySet<Vertex> {
+    const listAll = (some: Iterable<SettingsSection>): Vertex[] => [...some].flatMap((each) => this.listOwners(each));
+    const brokers = new Set(['', ...[...route].flatMap(({ kind }) => listNamedBrokers(`${kind.id} ${kind.system}`))]);
+    const loose = [...this.#loose].flatMap(([broker, some]) => (brokers.size === 1 || brokers.has(broker) ? some : []));
+    const owners = new Set([...listAll(route), ...loose]);
+    const own = new Set(listAll(heads));
+    const isFree = ({ sections }: Vertex): boolean => sections.length === 0;
+    const isForeign = (vertex: Vertex): boolean => !isFree(vertex) && !owners.has(vertex);
+    // A program refers to much besides its queue, but it needs its role to read that.
+    const isProgram = ({ sections }: Vertex): boolean =>
+      sections.every(({ kind }) => ['function', 'consumer', 'producer'].includes(kind.part));
+    const targets = [...owners].flatMap((owner) =>
+      [...owner.targets].filter(([target, key]) => isFree(target) && (!isProgram(owner) || /role/i.test(key))),
+    );
+    const connected = new Set([...owners, ...targets.flatMap(([target, key]) => (/role/i.test(key) ? target : []))]);
+    for (const vertex of connected)
+      for (const referrer of [...vertex.referrers].filter(isFree))
+        if (own.has(vertex) || ![...referrer.targets.keys()].some(isForeign)) connected.add(referrer);
+    return new Set([...connected, ...targets.map(([target]) => target)]);
+  }
+
+  #assign(sections: readonly SettingsSection[], vertices: readonly Vertex[]): void {
+    const byPlace = new Map<Place, Vertex[]>();
+    for (const vertex of vertices)
+      for (const place of new Set([
+        vertex.place,
+        ...vertex.leaves.flatMap(({ trail, node }) => [...trail, node.place]),
+      ]))
+        append(byPlace, place, vertex);
+    for (const section of sections) {
+      const { ids, place, lines, otherLines = [], block } = section;
+      const named = ids.slice(0, 1).flatMap((id) => this.find(id) ?? []);
+      const locate = (places: readonly Place[]): readonly Vertex[] => places.flatMap((each) => byPlace.get(each) ?? []);
+      const all = [...lines, ...otherLines];
+      const owners = [
+        ...(named.length > 0 ? named : locate([place, ...all.map((line) => line.place)])),
+        // A file of variables declares a section too, unlike a resource whose attribute the section uses.
+        ...locate(all.flatMap(({ node }) => listPlaces(node))).filter(({ id }) => id === undefined),
+      ];
+      for (const owner of new Set(owners)) {
+        if (owner.call !== undefined && owner.call !== block?.call?.instance) continue;
+        owner.sections.push(section);
+        append(this.#bySection, section, owner);
+      }
+    }
+  }
+
+  #link(vertices: readonly Vertex[]): void {
+    const byName = new Map<string, Vertex[]>();
+    for (const vertex of vertices) {
+      const queues = vertex.type === undefined ? [] : vertex.sections;
+      const names = [vertex.id === undefined ? vertex.name : undefined, ...queues.map(findDeclaredName)];
+      for (const name of new Set(names)) if (name) append(byName, name, vertex);
+    }
+    for (const vertex of vertices) {
+      const file = vertex.id?.replace(/#.*/, '');
+      for (const leaf of vertex.leaves) {
+        const targets = listOrigins(leaf.node).flatMap((node) => [
+          ...listIds(node).flatMap((id) => this.find(id) ?? this.find(`${file}#${id}`) ?? []),
+          ...listNames(vertex.type ?? '', leaf, node).flatMap((name) => byName.get(name) ?? []),
+        ]);
+        for (const target of targets.filter((each) => each !== vertex)) {
+          vertex.targets.set(target, leaf.path.join('.'));
+          target.referrers.add(vertex);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,149 @@
+// Records every argument on the route of a service, so that a comparison with a baseline can name each edit that it does
+// not judge. A section is the configuration of one queue, topic, function, client or server.
+import { posix } from 'node:path';
+import type { Evidence, RouteArgument, RouteResource } from '../../../model/inputs.ts';
+import { concernsMessages } from '../../../systems/route-keys.ts';
+import { type Alternative, sectionsIn } from '../alternatives.ts';
+import type { Links } from '../evaluate.ts';
+import { hash, listExcerpts } from '../excerpts.ts';
+import { findDeclaredName, type Line, type SettingsSection, type UnreadSetting } from '../section.ts';
+import { splitText } from '../text-parts.ts';
+import { folderOf, normalizeSettingName, type Place, scalar } from '../tree.ts';
+import { listPlaces, type ResourceGraph, type Vertex } from './resource-graph.ts';
+import { type Leaf, listArguments, listLeaves } from './resources.ts';
+import { listFeeds } from './routes.ts';
+import { isJudgedByRoute } from './steps.ts';
+
+interface Context {
+  readonly graph: ResourceGraph;
+  readonly links: Links;
+  readonly hashes: Evidence['files'];
+}
+
+/** The sections of a plan, and those that deliver to its queue, give access to it or lead its dead letters on. */
+function listSections(all: readonly Alternative[], links: Links): ReadonlySet<SettingsSection> {
+  const sections = new Set(sectionsIn(all.filter(({ part }) => part !== 'store')));
+  for (const section of sections) {
+    const feeds = section.kind.part === 'source' ? listFeeds(section, links) : [];
+    const steps = ['exchange', 'policy', 'retry', 'dead-letter step'].flatMap((each) => links.targets(section, each));
+    for (const each of [...feeds, ...links.referrers(section, 'access'), ...steps]) sections.add(each);
+  }
+  return sections;
+}
+
+/** A key can be a URL with a password, as in a malformed line of a properties file. */
+function printKey(path: readonly string[]): string {
+  const key = path
+    .filter((each) => !/^(?:\d+|spec|template)$/.test(each))
+    .slice(-3)
+    .join('.');
+  return /^[\w.%/[\]-]{1,160}$/.test(key) ? key : 'a setting';
+}
+
+function toArgument({ path, place, node }: Leaf, isJudged: boolean, { graph, hashes }: Context): RouteArgument {
+  // The name of a resource in its broker stays the same when its block is renamed or moved.
+  const nameResource = (id: string): string => {
+    const { sections = [], name = id } = graph.find(id) ?? {};
+    const section = sections.find(({ ids }) => ids.includes(id));
+    return (section && (findDeclaredName(section) ?? section.name)) ?? name.replace(/.*[/#]/, '');
+  };
+  const parts = splitText(node, nameResource);
+  // Terraform's `file` and `templatefile` are not evaluated, so the hash of the file stands for its text.
+  const files = parts
+    .flatMap((part) => (typeof part === 'string' ? [] : part.constants))
+    .map((text) => posix.join(folderOf(place.file), text))
+    .flatMap((file) => (hashes.has(file) ? { file, line: 1, digest: hashes.get(file) ?? '' } : []));
+  return {
+    key: path.map(normalizeSettingName).join(''),
+    setting: printKey(path),
+    ...place,
+    digest: hash(JSON.stringify([parts, files.map(({ digest }) => digest)])),
+    excerpts: [...listExcerpts(node), ...files],
+    isJudged,
+  };
+}
+
+/** The arguments of a resource that none of its sections has. */
+function listRest({ leaves, sections, type, name }: Vertex): readonly Leaf[] {
+  const lines = sections.flatMap((each) => each.lines.filter(({ setting }) => setting || each.kind.part !== 'store'));
+  const taken = new Set(lines.flatMap(({ place, node }) => [place, ...listPlaces(node)]));
+  return leaves.filter(
+    ({ path, trail, node }) =>
+      ![...trail, node.place].some((place) => taken.has(place)) &&
+      (type !== undefined || name === 'values' || concernsMessages(path.join(' '))),
+  );
+}
+
+/** @param unread the settings of the plan that are reported as not read */
+export function listRouteResources(
+  all: readonly Alternative[],
+  unread: readonly UnreadSetting[],
+  context: Context,
+): readonly RouteResource[] {
+  const { graph, links } = context;
+  const sections = listSections(all, links);
+  const [queue] = all.find(({ part }) => part === 'source')?.heads ?? [];
+  const read = new Set<Place>(
+    all
+      .flatMap(({ evaluations }) => evaluations)
+      .flatMap(({ values, dead, unlimited }) => [
+        ...values.filter(({ isDefault }) => !isDefault),
+        ...dead,
+        ...unlimited,
+      ])
+      .map(({ place }) => place),
+  );
+  const reported = new Set(unread.flatMap(({ place, isUnlimited }) => (isUnlimited ? [] : place)));
+  const isJudged = (section: SettingsSection, line: Line): boolean => {
+    const { setting, place } = line;
+    // The text of a resource that a setting leads to is compared instead.
+    const target = setting?.relation === undefined ? undefined : links.linked(section, setting.relation);
+    if (target !== undefined && target.kind.part !== 'function' && sections.has(target)) return true;
+    return reported.has(place) || (read.has(place) && !isNested(section, line)) || isJudgedByRoute(section, line);
+  };
+  const ofSections = [...sections].map((section): RouteResource => {
+    const { kind, name = '', place, lines, ids } = section;
+    const isClient = ids.length === 0 && ['consumer', 'producer', 'broker'].includes(kind.part);
+    return {
+      kind: section === queue ? 'queue' : isClient ? kind.part : kind.id,
+      label: isClient || section === queue ? '' : name,
+      setting: `the ${kind.name} ${name}`.trim(),
+      ...place,
+      arguments: lines.flatMap((line) =>
+        listLeaves({ path: [line.name], place: line.place, node: line.node, trail: [] }).map((leaf) => ({
+          ...toArgument(leaf, isJudged(section, line), context),
+          setting: printKey([line.name.endsWith(line.label) ? line.name : line.label, ...leaf.path.slice(1)]),
+        })),
+      ),
+    };
+  });
+  const heads = all.flatMap(({ part, heads: own }) => (part === 'source' || part === 'consumer' ? own : []));
+  const ofResources = [...graph.listConnected(sections, heads)].map((vertex): RouteResource => {
+    const { type, name = '', place, address } = vertex;
+    const rest = listRest(vertex).map((leaf) => toArgument(leaf, reported.has(leaf.place), context));
+    // Terraform deletes a queue whose address changes.
+    const hasQueue = vertex.sections.some((each) => each.kind.part === 'source' && sections.has(each));
+    const leaf = address && hasQueue && { path: ['address'], place, node: scalar(address.text, place), trail: [] };
+    return {
+      kind: type ?? 'application',
+      label: type === undefined ? '' : name,
+      setting: type === undefined ? 'the configuration file' : `${printKey([type])} ${printKey([name])}`,
+      ...place,
+      arguments: leaf ? [...rest, { ...toArgument(leaf, address.isMoved, context), isImplicit: true }] : rest,
+    };
+  });
+  const ofModules = unread.flatMap(({ setting, place, bodies = [] }) =>
+    bodies.map((body) => ({
+      kind: 'module',
+      label: setting,
+      setting,
+      ...place,
+      arguments: listArguments({ body, place }).map((leaf) => toArgument(leaf, false, context)),
+    })),
+  );
+  return [...ofSections, ...ofResources, ...ofModules];
+}
+
+/** The keys in a JSON string share its place, so that an unknown one would count as read with the others. */
+const isNested = ({ lines }: SettingsSection, { setting, place }: Line): boolean =>
+  setting === undefined && lines.some((other) => other.place === place && other.setting !== undefined);
