@@ -6,7 +6,7 @@ import { listExcerpts, locateEdit, subtract, type Version } from './edit-locatio
 import { listInputChanges } from './input-changes.ts';
 import { listRemovedPaths } from './lost-settings.ts';
 import { listOpenRouteEdits } from './route-edits.ts';
-import { listUnjudgedEdits } from './unjudged-edits.ts';
+import { listUnjudgedEdits, omitRepeats } from './unjudged-edits.ts';
 
 const toVersions = (input: ResolvedInput | undefined): readonly Version[] =>
   input?.origin.kind === 'setting' ? [{ ...input.origin, excerpts: input.excerpts ?? [] }] : [];
@@ -88,19 +88,16 @@ export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEd
     file,
   }));
   if (base.evidence === undefined || head.evidence === undefined) return removed;
-  const reported = [...listUnreadEdits(base, head), ...listHiddenEdits(base, head)];
+  const [unread, hidden] = [listUnreadEdits(base, head), listHiddenEdits(base, head)];
   // A setting that the planner knows can change an input without being its source, as `fifo_queue` does.
   const judged = listInputChanges(base, head).flatMap(({ path }) => findSettingEdit(base, head, path) ?? []);
-  const identify = ({ setting, ...place }: SettingEdit): string =>
-    `${setting.replace(/.*\./, '')} ${printPlace(place)}`;
-  const known = new Set([...reported, ...judged].map(identify));
-  const unjudged = new Map(
-    [...listOpenRouteEdits(base, head), ...listUnjudgedEdits(base, head)].map((edit) => [identify(edit), edit]),
-  );
+  const named = [...unread.filter(({ line }) => line !== undefined), ...hidden, ...judged];
+  const unjudged = omitRepeats([...listOpenRouteEdits(base, head), ...listUnjudgedEdits(base, head)], named);
   return [
     ...removed,
-    ...reported,
-    ...[...unjudged].flatMap(([id, edit]): UnseenEdit[] => (known.has(id) ? [] : [{ kind: 'route', ...edit }])),
+    ...unread.filter((edit) => edit.line !== undefined || omitRepeats([edit], unjudged).length > 0),
+    ...hidden,
+    ...unjudged.map((edit): UnseenEdit => ({ kind: 'route', ...edit })),
   ];
 }
 

@@ -70,6 +70,22 @@ function listComparable(own: Evidence, other: Evidence): readonly RouteResource[
   return resources.map((each) => ({ ...each, arguments: each.arguments.filter(({ file }) => other.files.has(file)) }));
 }
 
+const normalize = (setting: string): string => setting.toLowerCase().replaceAll(/[^a-z\d]/g, '');
+
+/** An edit can be known under several keys, as `app.env.SPRING_KAFKA_X` and `spring.kafka.x`, or without its line. */
+export function omitRepeats<Edit extends SettingEdit>(edits: readonly Edit[], known: readonly SettingEdit[]): Edit[] {
+  const seen = known.map((each) => ({ ...each, key: normalize(each.setting) }));
+  return edits.filter((edit) => {
+    const key = normalize(edit.setting);
+    const isRepeat = seen.some(
+      ({ file, line = edit.line, key: other }) =>
+        line === (edit.line ?? line) && file === edit.file && (key.endsWith(other) || other.endsWith(key)),
+    );
+    seen.push({ ...edit, key });
+    return !isRepeat;
+  });
+}
+
 export function listUnjudgedEdits(base: Profile, head: Profile): readonly UnjudgedEdit[] {
   const [before, after] = [base.evidence, head.evidence];
   if (before === undefined || after === undefined) return [];

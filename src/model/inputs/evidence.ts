@@ -69,7 +69,7 @@ export interface RouteArgument extends Pick<UnreadTrace, 'setting' | 'file' | 'l
   readonly key: string;
   /** The same wherever the value is defined, for example in a variable. */
   readonly digest: string;
-  /** A plan or a rule of the gate takes the value into account, or it is reported as not read. */
+  /** A plan or a rule of the gate takes the value into account. */
   readonly isJudged: boolean;
   /** Every resource of its kind has it, so only a change of its value is an edit. */
   readonly isImplicit?: true;

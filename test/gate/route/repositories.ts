@@ -362,7 +362,7 @@ export const rabbitmq: Files = {
 };
 
 export const compose: Files = {
-  ...profile('../deploy', '30 d'),
+  ...profile('../deploy/compose.yaml', '30 d'),
   'deploy/compose.yaml': `services:
   billing:
     image: shop/billing:1

@@ -46,7 +46,7 @@ describe('an edit that is not judged', () => {
     ['serviceBus', '"maxAutoLock', '"autoCompleteMessages": false, "maxAutoLock', 'autoCompleteMessages (app/host.json:6)'],
     ['serviceBus', 'status ', 'auto_delete_on_idle = "PT10M"\nstatus ', 'auto_delete_on_idle'],
     ['pubsub', 'resource "google_pubsub_topic_iam_member"', '#', 'in the baseline) was deleted'],
-    ['spring', 'enabled: true', 'enabled: false', 'retry.enabled'],
+    ['spring', 'enabled: true', 'enabled: false', 'retry.enabled (app/application.yml:13)'],
     ['spring', 'rejected: false', 'rejected: true', 'default-requeue-rejected'],
     ['spring', 'virtual-host: shop', 'virtual-host: other', 'virtual-host (app/application.yml:8)'],
     ['spring', 'keep: 7d', 'keep: 1h', 'app.dedup.keep (app/application.yml:5)'],

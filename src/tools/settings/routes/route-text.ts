@@ -74,7 +74,7 @@ function listRest({ leaves, sections, type, name }: Vertex): readonly Leaf[] {
   );
 }
 
-/** @param unread the settings of the plan that are reported as not read */
+/** @param unread the settings of the plan that were not read, among them the calls of Terraform modules */
 export function listRouteResources(
   all: readonly Alternative[],
   unread: readonly UnreadSetting[],
@@ -93,13 +93,12 @@ export function listRouteResources(
       ])
       .map(({ place }) => place),
   );
-  const reported = new Set(unread.flatMap(({ place, isUnlimited }) => (isUnlimited ? [] : place)));
   const isJudged = (section: SettingsSection, line: Line): boolean => {
     const { setting, place } = line;
     // The text of a resource that a setting leads to is compared instead.
     const target = setting?.relation === undefined ? undefined : links.linked(section, setting.relation);
     if (target !== undefined && target.kind.part !== 'function' && sections.has(target)) return true;
-    return reported.has(place) || (read.has(place) && !isNested(section, line)) || isJudgedByRoute(section, line);
+    return (read.has(place) && !isNested(section, line)) || isJudgedByRoute(section, line);
   };
   const ofSections = [...sections].map((section): RouteResource => {
     const { kind, name = '', place, lines, ids } = section;
@@ -120,7 +119,7 @@ export function listRouteResources(
   const heads = all.flatMap(({ part, heads: own }) => (part === 'source' || part === 'consumer' ? own : []));
   const ofResources = [...graph.listConnected(sections, heads)].map((vertex): RouteResource => {
     const { type, name = '', place, address } = vertex;
-    const rest = listRest(vertex).map((leaf) => toArgument(leaf, reported.has(leaf.place), context));
+    const rest = listRest(vertex).map((leaf) => toArgument(leaf, false, context));
     // Terraform deletes a queue whose address changes.
     const hasQueue = vertex.sections.some((each) => each.kind.part === 'source' && sections.has(each));
     const leaf = address && hasQueue && { path: ['address'], place, node: scalar(address.text, place), trail: [] };
