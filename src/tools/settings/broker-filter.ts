@@ -1,5 +1,6 @@
 // Keeps the settings of different brokers apart. A family is a broker with all its clients, and has the broker's id. A
 // part is a role in a plan, such as source or consumer, and an alternative is one candidate for that role.
+import { groupBy } from '../../report/group-by.ts';
 import type { SectionRole } from '../../systems/setting.ts';
 import { type Alternative, findCall, narrow, type Parts } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
@@ -81,21 +82,18 @@ export const omitBrokerParts = (parts: Parts): Parts =>
 
 /** Appends the kind to names that are used with several brokers: `orders.sqs-queue` and `orders.kafka-consumer`. */
 export function disambiguateNames(parts: Parts, links: Links): Parts {
-  const listFamilies = (alternatives: readonly Alternative[]): ReadonlyMap<string, ReadonlySet<string | undefined>> => {
-    const families = new Map<string, Set<string | undefined>>();
-    for (const each of alternatives)
-      families.set(
-        each.name,
-        (families.get(each.name) ?? new Set<string | undefined>()).add(listBrokersOf(each, links)[0]),
-      );
-    return families;
-  };
-  const all = listFamilies(listSourcesAndConsumers(parts));
+  const listAmbiguous = (alternatives: readonly Alternative[]): ReadonlySet<string> =>
+    new Set(
+      groupBy(alternatives, ({ name }) => name)
+        .filter((same) => new Set(same.map((each) => listBrokersOf(each, links)[0])).size > 1)
+        .map(([{ name }]) => name),
+    );
+  const amongAll = listAmbiguous(listSourcesAndConsumers(parts));
   // If a resource and a Terraform module call have the same name, only the module call is renamed.
-  const resourceFamilies = listFamilies(listSourcesAndConsumers(parts).filter((each) => findCall(each) === undefined));
+  const amongResources = listAmbiguous(listSourcesAndConsumers(parts).filter((each) => findCall(each) === undefined));
   const disambiguate = (alternative: Alternative): Alternative => {
     const { name, evaluations } = alternative;
-    return Number((findCall(alternative) ? all : resourceFamilies).get(name)?.size) > 1
+    return (findCall(alternative) ? amongAll : amongResources).has(name)
       ? { ...alternative, name: `${name}.${evaluations[0]?.section.kind.id}` }
       : alternative;
   };

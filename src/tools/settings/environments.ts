@@ -1,6 +1,7 @@
 // Detects deployment environments, also called stages, from file names, and applies their overrides to the base files.
 // The user selects an environment by appending its name to a path, as in `infra#staging`.
 import { quoteForShell } from '../../errors/shell-word.ts';
+import { groupBy } from '../../report/group-by.ts';
 import type { SettingsFile } from './syntax.ts';
 import {
   folderOf,
@@ -220,14 +221,8 @@ export function applyEnvironments(
   };
 }
 
-function groupByBase(documents: readonly TextDocument[], find: typeof findEnvironment): TextDocument[][] {
-  const groups = new Map<string, TextDocument[]>();
-  for (const document of documents) {
-    const key = `${find(document.file).base}\n${document.syntax}`;
-    groups.set(key, [...(groups.get(key) ?? []), document]);
-  }
-  return [...groups.values()];
-}
+const groupByBase = (documents: readonly TextDocument[], find: typeof findEnvironment) =>
+  groupBy(documents, ({ file, syntax }) => [find(file).base, syntax]);
 
 const isDotnet = ({ file }: TextDocument): boolean => /(?:^|\/)appsettings[^/]*$/i.test(file);
 

@@ -5,6 +5,7 @@ import type { SettingsReading } from '../settings/index.ts';
 import { nameKey, shortenPaths } from '../../profile/input-names.ts';
 import type { Block, Cell, Section, Table } from '../../report/content.ts';
 import { printWorkflowCommand } from '../../report/fleet/github.ts';
+import { groupBy } from '../../report/group-by.ts';
 import { markdownSections } from '../../report/markdown/blocks.ts';
 import { renderSarif } from '../../report/ci/sarif.ts';
 import { printExact } from '../../units/index.ts';
@@ -154,10 +155,8 @@ const omitSubject = (finding: SettingsDocument['findings'][number]): string =>
 
 /** One block per rule, followed by the other places where the rule applies. */
 function groupByRule(findings: SettingsDocument['findings']): Block[] {
-  return [...new Set(findings.map(({ rule }) => rule))].flatMap((rule): Block[] => {
-    const [first, ...others] = findings.filter((finding) => finding.rule === rule);
-    if (first === undefined) return [];
-    const { level, advice } = first;
+  return groupBy(findings, ({ rule }) => rule).flatMap(([first, ...others]): Block[] => {
+    const { rule, level, advice } = first;
     const message = first.message.includes(formatPosition(first))
       ? first.message
       : `${formatPosition(first)}: ${first.message}`;

@@ -1,6 +1,7 @@
 // `--set` accepts the native settings of brokers and clients, such as `max.poll.records`. This module lists the systems
 // that such a name can belong to.
 import type { FlagValue } from '../../../profile/index.ts';
+import { groupBy } from '../../../report/group-by.ts';
 import { librdkafkaNames } from '../../../systems/kafka-consumers-settings.ts';
 import type { SettingsKind } from '../../../systems/setting.ts';
 import { settingsKinds } from '../../../systems/settings-registry.ts';
@@ -39,13 +40,9 @@ export function findCandidates(typed: FlagValue, named: readonly string[]): read
   });
   // Keep one kind per system and role (`part`). Kinds that differ only in the tool that writes the configuration give a
   // name the same meaning.
-  return found
-    .filter(
-      (each) => each === found.find(({ kind }) => kind.system === each.kind.system && kind.part === each.kind.part),
-    )
-    .flatMap(({ kind, lines }) =>
-      listClients(kind, typed.path, named).map((client) => ({ typed, kind, client, lines })),
-    );
+  return groupBy(found, ({ kind }) => [kind.system, kind.part]).flatMap(([{ kind, lines }]) =>
+    listClients(kind, typed.path, named).map((client) => ({ typed, kind, client, lines })),
+  );
 }
 
 /**

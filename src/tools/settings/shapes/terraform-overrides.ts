@@ -1,4 +1,5 @@
 // Terraform merges the blocks of override.tf and *_override.tf into those of the same name in their directory.
+import { groupBy } from '../../../report/group-by.ts';
 import { entriesOf, folderOf, type Node, type SettingEntry, type TextDocument } from '../tree.ts';
 import { labelCounts } from './terraform-json.ts';
 import { isModuleFile } from './terraform-modules.ts';
@@ -29,10 +30,8 @@ function mapBodies(node: Node, change: (body: Node, address: string) => Node, pa
 function indexOverrides(files: readonly TextDocument[]): Overrides {
   const overrides: Overrides = new Map();
   const record = (body: Node, address: string): Node => {
-    const own = new Map<string, SettingEntry[]>();
-    for (const entry of entriesOf(body)) own.set(nameEntry(entry), [...(own.get(nameEntry(entry)) ?? []), entry]);
     const all = overrides.get(address) ?? new Map<string, readonly SettingEntry[]>();
-    for (const [name, entries] of own) all.set(name, entries);
+    for (const entries of groupBy(entriesOf(body), nameEntry)) all.set(nameEntry(entries[0]), entries);
     overrides.set(address, all);
     return body;
   };

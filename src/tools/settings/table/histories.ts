@@ -1,4 +1,5 @@
 // Splits SQL migration files into histories. A history is the ordered list of migrations that builds one database.
+import { groupBy } from '../../../report/group-by.ts';
 import { findDatabaseInPath } from './dialect.ts';
 import { readFlywayVersion, type SqlFile } from './migration-order.ts';
 
@@ -49,26 +50,15 @@ function splitByDatabase(files: readonly SqlFile[]): (readonly SqlFile[])[] {
 
 /** Groups migrations by the database that they build, and keeps their order. */
 export function listHistories(files: readonly SqlFile[]): (readonly SqlFile[])[] {
-  const groups = new Map<string, MigrationDirectory>();
-  for (const file of files) {
-    const directory = findDirectory(file);
-    const group = groups.get(directory) ?? { directory, versions: new Set<string>() };
-    const version = readFlywayVersion(file);
-    if (version !== undefined) group.versions.add(version);
-    groups.set(directory, group);
+  const locations = new Map<string, MigrationDirectory>();
+  for (const group of groupBy(files, findDirectory)) {
+    const versions = new Set(group.flatMap((file) => readFlywayVersion(file) ?? []));
+    const own = { directory: findDirectory(group[0]), versions };
+    const location = [...new Set(locations.values())].find((other) => isSameLocation(other, own)) ?? own;
+    for (const version of versions) location.versions.add(version);
+    locations.set(own.directory, location);
   }
-  const histories = new Map<MigrationDirectory, SqlFile[]>();
-  for (const [directory, group] of groups) {
-    const location = [...histories.keys()].find((other) => isSameLocation(other, group)) ?? group;
-    for (const version of group.versions) location.versions.add(version);
-    groups.set(directory, location);
-    histories.set(location, []);
-  }
-  for (const file of files) {
-    const group = groups.get(findDirectory(file));
-    if (group !== undefined) histories.get(group)?.push(file);
-  }
-  return [...histories.values()].flatMap(splitByDatabase);
+  return groupBy(files, (file) => locations.get(findDirectory(file))?.directory).flatMap(splitByDatabase);
 }
 
 /** A path or glob that reads this history and, where possible, no other. */
