@@ -1,6 +1,6 @@
 // Writes the values from configuration files to a profile, for `settings --write`. A layer is the set of those values,
 // by input path.
-import { Document, isMap, isScalar, isSeq, type Pair, Scalar, stringify, YAMLMap } from 'yaml';
+import { Document, isMap, isSeq, stringify } from 'yaml';
 import { inputAt, isOmitted, type ResolvedInput, printChoice } from '../../model/inputs.ts';
 import { noSources, type ProfileText, readStatedInputs, type SettingsValue } from '../../profile/index.ts';
 import { writeValue } from '../../profile/written-value.ts';
@@ -18,10 +18,10 @@ const headerComment = ` A dedup-planner profile generated from configuration fil
  * profile gives the same plan as the configuration files do.
  */
 export function renderNewProfile({ layer, questions, conflicts }: SettingsReading): string {
-  const root = new YAMLMap();
+  const document = new Document({});
   const inputs = listDeclaredInputs(layer);
-  for (const input of inputs) if (applies(layer, input.path)) insertValue(root, input.path.split('.'), input);
-  const document = new Document(root);
+  for (const input of inputs)
+    if (applies(layer, input.path)) document.setIn(input.path.split('.'), createYamlNode(input));
   document.commentBefore = layer.has('workload.throughput')
     ? ' A dedup-planner profile. Comments give the source of each value.'
     : headerComment;
@@ -97,17 +97,6 @@ function describeInapplicable(input: SettingsValue): string {
   const { path: other = '', is = [] } = conditionOf(input, path) ?? {};
   const from = origin.kind === 'setting' ? ` (${origin.setting}, ${formatPlace(origin)})` : '';
   return `${path}: ${written}${from} applies only with ${other}: ${is.join(' or ')}`;
-}
-
-function insertValue(section: YAMLMap, [key = '', ...rest]: readonly string[], input: ResolvedInput): void {
-  if (rest.length === 0) {
-    section.set(new Scalar(key), createYamlNode(input));
-    return;
-  }
-  const existing = section.items.find((item: Pair) => isScalar(item.key) && item.key.value === key)?.value;
-  const inner = isMap(existing) ? existing : new YAMLMap();
-  if (inner !== existing) section.set(new Scalar(key), inner);
-  insertValue(inner, rest, input);
 }
 
 function createYamlNode(input: ResolvedInput): unknown {
