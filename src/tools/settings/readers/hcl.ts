@@ -13,10 +13,10 @@ export async function readHcl(text: string, file: string): Promise<readonly Node
   if (tree === null) return [];
   try {
     if (tree.rootNode.hasError) rejectFile({ file, line: findErrorLine(tree.rootNode) }, 'is not valid HCL');
-    const body = tree.rootNode.namedChildren.find((child) => child?.type === 'body');
+    const body = tree.rootNode.namedChildren.find(({ type }) => type === 'body');
     const builder = new TreeBuilder(file);
     // An empty variable file still shows that its environment exists.
-    return [body === undefined || body === null ? mapping([], { file, line: 1 }) : builder.readBody(body, 0)];
+    return [body === undefined ? mapping([], { file, line: 1 }) : builder.readBody(body, 0)];
   } finally {
     tree.delete();
   }
@@ -32,15 +32,12 @@ async function makeParser(): Promise<Parser> {
 }
 
 function findErrorLine(node: Parsed): number {
-  const faulty = node.children.find((child) => child !== null && (child.hasError || child.isError || child.isMissing));
-  if (faulty === undefined || faulty === null || faulty.isError || faulty.isMissing) {
-    return (faulty ?? node).startPosition.row + 1;
-  }
+  const faulty = node.children.find((child) => child.hasError || child.isError || child.isMissing);
+  if (faulty === undefined || faulty.isError || faulty.isMissing) return (faulty ?? node).startPosition.row + 1;
   return findErrorLine(faulty);
 }
 
-const listNamedChildren = (node: Parsed): Parsed[] =>
-  node.namedChildren.filter((child) => child !== null && child.type !== 'comment');
+const listNamedChildren = (node: Parsed): Parsed[] => node.namedChildren.filter(({ type }) => type !== 'comment');
 
 /** Converts a tree-sitter syntax tree to settings nodes. Expressions are recorded, but not evaluated. */
 class TreeBuilder {
@@ -107,11 +104,7 @@ class TreeBuilder {
       case 'heredoc_template':
         return this.#readTemplate(node, place, depth);
       case 'tuple':
-        return {
-          kind: 'list',
-          items: children.filter(({ type }) => type === 'expression').map((child) => this.value(child, depth + 1)),
-          place,
-        };
+        return { kind: 'list', items: children.filter(({ type }) => type === 'expression').map(inner), place };
       case 'object':
         return this.#readObject(node, place, depth);
       case 'function_call': {
@@ -124,8 +117,7 @@ class TreeBuilder {
         return this.#readConditional(listBranches(node), depth);
       case 'binary_operation':
       case 'unary_operation': {
-        const sign =
-          node.children.find((child) => child !== null && !child.isNamed && !/[()]/.test(child.text))?.text ?? '?';
+        const sign = node.children.find((child) => !child.isNamed && !/[()]/.test(child.text))?.text ?? '?';
         const operands = groupOperands(children).map((operand) => this.#readTraversal(operand, place, depth));
         return createExpression(`operator ${sign}`, operands, place);
       }
@@ -203,13 +195,9 @@ class TreeBuilder {
     const read = (parts: readonly Parsed[]): Node[] => parts.map((part) => this.value(part, depth + 1));
     const [condition = scalar(true, place)] = read(listParts('for_cond', 'expression'));
     const results = read(children.filter(({ type }) => type === 'expression'));
-    return {
-      kind: 'expression',
-      operation: 'for',
-      path: listParts('for_intro', 'identifier').map(({ text }) => text),
-      operands: [...read(listParts('for_intro', 'expression')), condition, ...results],
-      place,
-    };
+    const variables = listParts('for_intro', 'identifier').map(({ text }) => text);
+    const operands = [...read(listParts('for_intro', 'expression')), condition, ...results];
+    return createExpression('for', operands, place, variables);
   }
 
   #readUnsupported = (parts: readonly Parsed[], place: Place): Node =>
