@@ -1,5 +1,5 @@
 import { at, itemsOf, type Node, scalar, textOf, unresolved } from '../tree.ts';
-import { markDefault } from '../variables/defaults.ts';
+import { mapScalars, markDefault } from '../variables/defaults.ts';
 import { redactVariableName } from './placeholders.ts';
 
 /** `${{NAME}}` inserts a parameter without quotes. It must not be taken for a Helm action. */
@@ -13,19 +13,13 @@ export function listObjects(document: Node): readonly Node[] {
   const parameters = new Map(
     itemsOf(at(document, 'parameters')).map((each) => [textOf(at(each, 'name')) ?? '', at(each, 'value')]),
   );
-  return objects.items.map((object) => substitute(object, parameters));
+  return objects.items.map((object) => mapScalars(object, (leaf) => substitute(leaf, parameters)));
 }
 
 /** A longer value is a certificate or a file, which could multiply the size of a text. Its placeholder stays open. */
 const longestInserted = 200;
 
 function substitute(node: Node, parameters: ReadonlyMap<string, Node | undefined>): Node {
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => substitute(item, parameters)) };
-  if (node.kind === 'mapping')
-    return {
-      ...node,
-      entries: node.entries.map((entry) => ({ ...entry, value: substitute(entry.value, parameters) })),
-    };
   const text = textOf(node) ?? '';
   if (!text.includes('${')) return node;
   const whole = /^\$\{\{?(\w+)\}\}?$/.exec(text)?.[1];
