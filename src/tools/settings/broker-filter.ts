@@ -2,7 +2,7 @@
 // part is a role in a plan, such as source or consumer, and an alternative is one candidate for that role.
 import { groupBy } from '../../report/group-by.ts';
 import type { SectionRole } from '../../systems/setting.ts';
-import { type Alternative, findCall, narrow, type Parts } from './alternatives.ts';
+import { type Alternative, findCall, narrow, type Parts, sectionsIn } from './alternatives.ts';
 import type { Links } from './evaluate.ts';
 import { findSectionBroker, inferSectionInputs } from './links.ts';
 
@@ -18,10 +18,10 @@ export const listBrokersOf = ({ evaluations }: Alternative, links: Links): reado
  * imply no broker, the result is that of the first compatible server in the files.
  */
 export function listSelectedBrokers(parts: Parts, names: ReadonlySet<string>, links: Links): readonly string[] {
-  const all = readerParts.flatMap((part) => parts.get(part) ?? []);
+  const all = listSourcesAndConsumers(parts);
   const families = new Set(narrow(all, names).flatMap((each) => listBrokersOf(each, links)));
   if (families.size > 0) return [...families];
-  const kinds = listSourceKinds(all, links);
+  const kinds = sectionsIn(all).flatMap((section) => inferSectionInputs(section, links)['source.kind'] ?? []);
   const servers = (parts.get('broker') ?? []).flatMap(({ evaluations }) => evaluations);
   const compatibleBrokers = servers.flatMap(({ section }) => {
     // `source.kind` says whether the broker provides queues or logs.
@@ -32,11 +32,6 @@ export function listSelectedBrokers(parts: Parts, names: ReadonlySet<string>, li
   // broker, so it excludes all such servers.
   return compatibleBrokers.length > 0 || servers.length === 0 ? compatibleBrokers.slice(0, 1) : ['none'];
 }
-
-const listSourceKinds = (all: readonly Alternative[], links: Links): readonly string[] =>
-  all.flatMap(({ evaluations }) =>
-    evaluations.flatMap(({ section }) => inferSectionInputs(section, links)['source.kind'] ?? []),
-  );
 
 /** The servers of brokers that are not in `families`. Their settings are reported, but no plan uses them. */
 export function listUnusedServers(parts: Parts, families: readonly string[], links: Links): readonly Alternative[] {

@@ -1,5 +1,7 @@
 // Renders the report of the `settings` command.
 import type { SettingsDocument } from './document.ts';
+import type { Fault } from '../../errors/input-error.ts';
+import { printPlace } from '../../gate/setting-edits.ts';
 import type { Level } from '../../model/index.ts';
 import type { SettingsReading } from '../settings/index.ts';
 import { nameKey, shortenPaths } from '../../profile/input-names.ts';
@@ -13,17 +15,10 @@ import { inputText, omitUndefined } from '../../report/template.ts';
 import { renderSections } from '../../report/text/blocks.ts';
 import type { Layout } from '../../report/text/wrap.ts';
 
-/** A file or resource that was not read. `message` gives the reason. */
-interface UnreadSource {
-  readonly place: string;
-  readonly position?: SourcePosition;
-  readonly message: string;
-}
-
 /** Converts the result of reading configuration files to the JSON document from which every format is rendered. */
 export function buildSettingsDocument(
   reading: SettingsReading,
-  unread: readonly UnreadSource[],
+  unread: readonly Fault[],
   version: string,
 ): SettingsDocument {
   return {
@@ -97,13 +92,6 @@ export function summarizeSettings({
 const formatCount = (count: number, word: string): string =>
   `${count.toLocaleString('en')} ${word}${count === 1 ? '' : 's'}`;
 
-interface SourcePosition {
-  readonly file: string;
-  readonly line?: number | undefined;
-}
-
-const formatPosition = ({ file, line }: SourcePosition): string => (line === undefined ? file : `${file}:${line}`);
-
 /** The sections of the text and Markdown reports. */
 export function buildSettingsSections(document: SettingsDocument): Section[] {
   const { files, values, questions, dead, conflicts, findings, unread } = document;
@@ -112,7 +100,7 @@ export function buildSettingsSections(document: SettingsDocument): Section[] {
     listSection(
       'Open questions',
       questions.map(({ setting, why, input, among, ...place }) => ({
-        about: among === undefined ? `${setting} (${formatPosition(place)})` : among.join(', '),
+        about: among === undefined ? `${setting} (${printPlace(place)})` : among.join(', '),
         text: `${why}${input === undefined ? '' : ` (input: ${nameKey(input)})`}`,
       })),
     ),
@@ -120,19 +108,19 @@ export function buildSettingsSections(document: SettingsDocument): Section[] {
       'Conflicts',
       conflicts.map(({ input, places }) => ({
         about: nameKey(input),
-        text: `conflicting values at ${places.map(formatPosition).join(' and ')}`,
+        text: `conflicting values at ${places.map(printPlace).join(' and ')}`,
       })),
     ),
     listSection(
       'Settings without effect',
       dead.map(({ setting, because, isSetting, ...place }) => ({
-        about: `${setting} (${formatPosition(place)})`,
+        about: `${setting} (${printPlace(place)})`,
         text: isSetting ? `ignored because of ${because}` : because,
       })),
     ),
     listSection(
       'Not read',
-      unread.map(({ why, ...place }) => ({ about: formatPosition(place), text: why })),
+      unread.map(({ why, ...place }) => ({ about: printPlace(place), text: why })),
     ),
     ...files.map((file) => fileSection(file, values)),
     otherFilesSection(document),
@@ -151,19 +139,19 @@ function describeChecked({ values, questions, conflicts }: SettingsDocument): Se
 
 /** A finding's message without its location and setting name, for comparing the messages of one rule. */
 const omitSubject = (finding: SettingsDocument['findings'][number]): string =>
-  finding.message.replace(formatPosition(finding), '').replace(finding.setting, '');
+  finding.message.replace(printPlace(finding), '').replace(finding.setting, '');
 
 /** One block per rule, followed by the other places where the rule applies. */
 function groupByRule(findings: SettingsDocument['findings']): Block[] {
   return groupBy(findings, ({ rule }) => rule).flatMap(([first, ...others]): Block[] => {
     const { rule, level, advice } = first;
-    const message = first.message.includes(formatPosition(first))
+    const message = first.message.includes(printPlace(first))
       ? first.message
-      : `${formatPosition(first)}: ${first.message}`;
+      : `${printPlace(first)}: ${first.message}`;
     const block: Block = { kind: 'finding', level, rule, message, advice: shortenPaths(advice) };
     const items = others.slice(0, maxRows).map((other) => ({
       mark: '•',
-      about: `Also at ${formatPosition(other)}`,
+      about: `Also at ${printPlace(other)}`,
       text: omitSubject(other) === omitSubject(first) ? other.setting : other.message,
     }));
     return items.length === 0 ? [block] : [block, { kind: 'list', items }, ...noteOmittedRows(others.length)];
@@ -206,7 +194,7 @@ function fileSection(
       const notes = [
         ...(of === undefined ? [] : [`for ${of}`]),
         ...(isDefault ? ['default'] : []),
-        ...(from === undefined ? [] : [`from ${formatPosition(from)}`]),
+        ...(from === undefined ? [] : [`from ${printPlace(from)}`]),
       ];
       const name = notes.length === 0 ? setting : `${setting} (${notes.join(', ')})`;
       return [String(line), name, inputText({ path: input, value }, printExact), { code: nameKey(input) }];

@@ -1,6 +1,6 @@
 // Resolves a name in `--set NAME=VALUE` as a system's or library's own setting.
 // `typed` is the flag as the user typed it.
-import { inputAt, type InputPath, type Library, type Role } from '../../../model/inputs.ts';
+import { inputAt, isInputPath, type Library, type Role } from '../../../model/inputs.ts';
 import type { FlagValue } from '../../../profile/index.ts';
 import { systemRoles } from '../../../profile/system-names.ts';
 import { findSettingNames, findSystem } from '../../../systems/index.ts';
@@ -17,8 +17,6 @@ import {
 import { normalizeSettingName, scalar } from '../tree.ts';
 import { type Candidate, flagPlace } from './candidates.ts';
 import type { SystemInputs } from './fit.ts';
-
-const isInputPath = (path: string): path is InputPath => inputAt(path) !== undefined;
 
 /**
  * The settings that `--set` accepts for a system: its declared options, and every native name that the planner's advice
