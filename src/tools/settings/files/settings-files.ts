@@ -102,7 +102,7 @@ export interface ReadOperands {
   /** Notes about files and resources that were skipped deliberately, such as test fixtures and disabled queues. */
   readonly leftOut: readonly Fault[];
   /** The SQL files. They are not parsed here, but by the code that imports table definitions. */
-  readonly sqlFiles: readonly (SettingsFile & { readonly isNamed: boolean })[];
+  readonly sqlFiles: readonly SettingsFile[];
   /** The Prisma and Drizzle files that record the SQL dialect. */
   readonly declarations: readonly SettingsFile[];
   /** The names of migrations that are not SQL. */
@@ -111,8 +111,6 @@ export interface ReadOperands {
 
 interface OpenedFiles extends Omit<ReadOperands, 'reading' | 'forBroker'> {
   readonly files: readonly SettingsFile[];
-  /** The names of the files that the user passed by their own path. */
-  readonly explicitNames: ReadonlySet<string>;
   readonly select: SettingsSelector;
   /** The infrastructure code that may declare queues. */
   readonly unreadCode: readonly UnreadSetting[];
@@ -194,17 +192,14 @@ async function openFiles(
     ...unreadCode.map(({ place, reason = '' }) => ({ place: place.file, message: reason })),
     ...skipped.filter(({ place }) => !moduleFiles.has(place)),
   ];
-  const explicitNames = new Set(
-    [...filesByPath.values()].flatMap(({ path, isNamed }) => (isNamed ? displayName(path, io.cwd) : [])),
-  );
-  const sqlFiles = files.filter(isSql).map((file) => ({ ...file, isNamed: explicitNames.has(file.name) }));
+  const sqlFiles = files.filter(isSql);
   const hashes = hashFiles(files);
   const select = openSettings(
     files.filter((file) => !isSql(file)),
     hashes,
   );
   const declarations = files.filter(declaresSqlDialect);
-  return { files, hashes, explicitNames, select, sqlFiles, declarations, codeMigrations, leftOut, unread, unreadCode };
+  return { files, hashes, select, sqlFiles, declarations, codeMigrations, leftOut, unread, unreadCode };
 }
 
 /**
@@ -221,9 +216,8 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   const selected = [...new Set([...names.keys()].flatMap((name) => [name, ...splitNames(name)]))];
   const tests = selected.filter(isTestEnvironment);
   const overrides = io.cache.listOverrides(paths, io.cwd, selected);
-  const { files, explicitNames, select, unreadCode, ...opened } = await io.cache.opened.get(
-    [io.cwd, paths, overrides, tests],
-    () => openFiles(paths, overrides, tests, io),
+  const { files, select, unreadCode, ...opened } = await io.cache.opened.get([io.cwd, paths, overrides, tests], () =>
+    openFiles(paths, overrides, tests, io),
   );
   let progress: Progress | undefined;
   const forBroker = await select(selected, paths, (done, total) => {
@@ -234,6 +228,7 @@ export async function readSettingsFiles(operands: readonly string[], io: ReadCon
   const reading = forBroker();
   const faults: Fault[] = [];
   const unread = [...opened.unread];
+  const explicitNames = new Set(files.flatMap(({ name, isNamed }) => (isNamed === true ? name : [])));
   for (const fault of reading.faults) {
     const file = fault.position?.file ?? fault.place;
     (explicitNames.has(file) || file === 'standard input' ? faults : unread).push(fault);
