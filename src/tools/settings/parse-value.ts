@@ -3,7 +3,7 @@ import type { SettingUnit, SettingValue } from '../../systems/setting.ts';
 import type { Node } from './tree.ts';
 
 const seconds = { ns: 1e-9, us: 1e-6, ms: 1e-3, s: 1, min: 60, h: 3600, d: 86_400 } as const;
-const bytes = { B: 1, kB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 } as const;
+const bytes = { B: 1, kB: 1024, MB: 1024 ** 2 } as const;
 
 /**
  * Parses a value and converts durations to seconds and sizes to bytes. Returns undefined if the value is invalid.
@@ -68,7 +68,7 @@ const decimal = '[+-]?\\d+(?:\\.\\d+)?(?:e[+-]?\\d+)?';
  */
 function parseDuration(text: string, unit: keyof typeof seconds): number | undefined {
   if (mayGroupThousands(text)) return undefined;
-  if (new RegExp(`^${decimal}$`, 'i').test(text)) return toSeconds(Number(text) * seconds[unit], Number(text), unit);
+  if (new RegExp(`^${decimal}$`, 'i').test(text)) return toSeconds(Number(text), unit);
   const iso =
     /^P(?:(\d+(?:\.\d+)?)W)?(?:(\d+(?:\.\d+)?)D)?(?:T(?:(\d+(?:\.\d+)?)H)?(?:(\d+(?:\.\d+)?)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(
       text,
@@ -94,12 +94,9 @@ function parseDuration(text: string, unit: keyof typeof seconds): number | undef
   return parts.reduce((sum, [, amount, name = 's']) => sum + Number(amount) * secondsPerUnit(name.toLowerCase()), 0);
 }
 
-/**
- * Converts `amount` to seconds. Units below a second are divided, because multiplying by a factor such as 0.001 can add
- * a rounding error. For other units, `product` is already the result.
- */
-const toSeconds = (product: number, amount: number, unit: keyof typeof seconds): number =>
-  seconds[unit] < 1 ? amount / Math.round(1 / seconds[unit]) : product;
+/** Units below a second are divided, because multiplying by a factor such as 0.001 can add a rounding error. */
+const toSeconds = (amount: number, unit: keyof typeof seconds): number =>
+  seconds[unit] < 1 ? amount / Math.round(1 / seconds[unit]) : amount * seconds[unit];
 
 function secondsPerUnit(name: string): number {
   if (name === 'ns') return 1e-9;

@@ -37,12 +37,7 @@ const listNames = (columns: readonly ColumnDefinition[]): string =>
   columns.map(({ name }) => sanitizeName(name)).join(', ');
 
 /** Which rows a unique index protects. */
-function describeUniqueness({
-  kind,
-  parts,
-  predicate,
-  equalNulls = [],
-}: Pick<IndexDefinition, 'kind' | 'parts' | 'predicate' | 'equalNulls'>): Fields {
+function describeUniqueness({ kind, parts, predicate, equalNulls = [] }: IndexDefinition): Fields {
   if (kind !== 'unique') return {};
   const isIndexed = (column: ColumnDefinition): boolean => parts.some((part) => part.column === column);
   const nullSafe = equalNulls.filter(isIndexed);
