@@ -35,6 +35,7 @@ const importOrder = [
   ['page'],
   ['tools/connections'],
   ['tools/settings', 'tools/observe', 'tools/measure', 'tools/drill'],
+  ['route'],
   ['library'],
   ['cli'],
 ];

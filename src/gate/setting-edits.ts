@@ -51,7 +51,8 @@ export function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEd
     const isSame = old.length === now.length && subtract(old, now).length === 0;
     const earlier = was.length > 0 ? was : is.flatMap(({ input = '' }) => toVersions(findConfigured(base, input)));
     const edit = isReadNow || isSame ? undefined : locateEdit(base, head, earlier, is);
-    return edit === undefined ? [] : [{ kind: 'unread', ...edit }];
+    const baseLine = edit?.line === undefined ? earlier.find(({ file }) => file === edit?.file)?.line : undefined;
+    return edit === undefined ? [] : [{ kind: 'unread', ...edit, ...(baseLine !== undefined && { baseLine }) }];
   });
 }
 
@@ -88,17 +89,14 @@ export function listUnseenEdits(base: Profile, head: Profile): readonly UnseenEd
     file,
   }));
   if (base.evidence === undefined || head.evidence === undefined) return removed;
-  const [unread, hidden] = [listUnreadEdits(base, head), listHiddenEdits(base, head)];
+  const reported = [...listUnreadEdits(base, head), ...listHiddenEdits(base, head)];
   // A setting that the planner knows can change an input without being its source, as `fifo_queue` does.
   const judged = listInputChanges(base, head).flatMap(({ path }) => findSettingEdit(base, head, path) ?? []);
-  const named = [...unread.filter(({ line }) => line !== undefined), ...hidden, ...judged];
-  const unjudged = omitRepeats([...listOpenRouteEdits(base, head), ...listUnjudgedEdits(base, head)], named);
-  return [
-    ...removed,
-    ...unread.filter((edit) => edit.line !== undefined || omitRepeats([edit], unjudged).length > 0),
-    ...hidden,
-    ...unjudged.map((edit): UnseenEdit => ({ kind: 'route', ...edit })),
-  ];
+  const unjudged = omitRepeats(
+    [...listOpenRouteEdits(base, head), ...listUnjudgedEdits(base, head)],
+    [...reported, ...judged],
+  );
+  return [...removed, ...reported, ...unjudged.map((edit): UnseenEdit => ({ kind: 'route', ...edit }))];
 }
 
 /**

@@ -1,6 +1,6 @@
 // Compares every argument on the route of a service between the baseline (`base`) and the change (`head`), and lists
 // the edits that no plan and no rule takes into account.
-import type { SettingEdit } from '../model/index.ts';
+import type { SettingEdit, UnseenEdit } from '../model/index.ts';
 import type { Evidence, Profile, RouteArgument, RouteResource } from '../model/inputs.ts';
 import { locateEdit, subtract } from './edit-location.ts';
 
@@ -29,14 +29,12 @@ function pairResources(sides: Sides<RouteResource>): readonly Sides<RouteResourc
   ];
 }
 
-/** An edit that may be a deletion. Its line is then that of the baseline. */
-export type UnjudgedEdit = SettingEdit & { readonly isDeleted?: true };
+type UnjudgedEdit = SettingEdit & Pick<UnseenEdit, 'baseLine'>;
 
 const describe = ({ setting, file, line }: RouteArgument | RouteResource, isDeleted: boolean): UnjudgedEdit => ({
   setting,
   file,
-  line,
-  ...(isDeleted && { isDeleted }),
+  ...(isDeleted ? { baseLine: line } : { line }),
 });
 
 function compareArgument(base: Profile, head: Profile, [before, after]: Sides<RouteArgument>): readonly UnjudgedEdit[] {
@@ -73,15 +71,20 @@ function listComparable(own: Evidence, other: Evidence): readonly RouteResource[
 const normalize = (setting: string): string => setting.toLowerCase().replaceAll(/[^a-z\d]/g, '');
 
 /** An edit can be known under several keys, as `app.env.SPRING_KAFKA_X` and `spring.kafka.x`, or without its line. */
-export function omitRepeats<Edit extends SettingEdit>(edits: readonly Edit[], known: readonly SettingEdit[]): Edit[] {
-  const seen = known.map((each) => ({ ...each, key: normalize(each.setting) }));
+export function omitRepeats(edits: readonly UnjudgedEdit[], known: readonly UnjudgedEdit[]): readonly UnjudgedEdit[] {
+  const identify = ({ setting, file, line, baseLine }: UnjudgedEdit) => ({
+    key: normalize(setting),
+    file,
+    line: line ?? baseLine,
+  });
+  const seen = known.map(identify);
   return edits.filter((edit) => {
-    const key = normalize(edit.setting);
+    const own = identify(edit);
     const isRepeat = seen.some(
-      ({ file, line = edit.line, key: other }) =>
-        line === (edit.line ?? line) && file === edit.file && (key.endsWith(other) || other.endsWith(key)),
+      ({ key, file, line = own.line }) =>
+        line === own.line && file === own.file && (key.endsWith(own.key) || own.key.endsWith(key)),
     );
-    seen.push({ ...edit, key });
+    seen.push(own);
     return !isRepeat;
   });
 }

@@ -75,7 +75,8 @@ export class Configuration {
       this.#printNotes([
         '--from has several queues or clients, so profiles are checked with each. To select its own, give a profile the key from: PATH#NAME.',
       ]);
-    return variants;
+    const { recordRoute } = await import('../../route/index.ts');
+    return Promise.all(variants.map(recordRoute));
   }
 
   /** Selects the one variant to use for a single plan. Undefined if no configuration files are named. */
@@ -93,7 +94,7 @@ export class Configuration {
     const { selectVariant } = await import('../../tools/settings/select-variant.ts');
     const variant = selectVariant(settingsFiles.reading, fromKey);
     this.#printNotes(describeSelection(variant, settingsFiles.reading.variants));
-    return variant;
+    return (await import('../../route/index.ts')).recordRoute(variant);
   }
 
   /**

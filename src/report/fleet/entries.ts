@@ -64,7 +64,8 @@ function identifyInput({ path, head, edit }: InputChange): string {
 /**
  * The grouping key of an unseen edit: a configuration edit that the plan does not reflect, such as an unreadable one.
  */
-const identifyUnseen = (edit: UnseenEdit): string => (edit.kind === 'removed-path' ? edit.kind : printPlace(edit));
+const identifyUnseen = (edit: UnseenEdit): string =>
+  edit.kind === 'removed-path' ? edit.kind : printPlace({ ...edit, ...(edit.baseLine && { line: edit.baseLine }) });
 
 /**
  * A key for grouping profiles. Two have the same edit if it gives the same inputs the same values, whatever those were

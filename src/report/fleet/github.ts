@@ -43,7 +43,7 @@ const annotateUnseen = ({ changes = [] }: Fleet): readonly Annotation[] =>
   ).map(([edit]) => ({
     command: 'warning',
     title: 'dedup-planner: not judged',
-    place: { file: edit.file, ...(edit.line !== undefined && !edit.isDeleted && { line: edit.line }) },
+    place: { file: edit.file, ...(edit.line !== undefined && { line: edit.line }) },
     text: describeUnseen(edit).text,
   }));
 

@@ -11,17 +11,21 @@ const about = 'Not checked';
  * the old and the new value.
  */
 export function describeUnseen(edit: UnseenEdit): Remark {
-  const { kind, setting, file, isDeleted, input = '', base = 'not set', head = 'not set' } = edit;
+  const { kind, setting, file, baseLine, input = '', base = 'not set', head = 'not set' } = edit;
   if (kind === 'removed-path')
     return { about, text: `The key "from" no longer names ${file}, so edits to those files are not checked.` };
   const place = printPlace(edit);
   if (kind === 'route')
     return {
       about: 'Not judged',
-      text: `${setting} (${place}${isDeleted ? ' in the baseline) was deleted' : ') was edited'}. Review it yourself.`,
+      text: `${setting} (${place}${baseLine === undefined ? ') was edited' : `:${baseLine} in the baseline) was deleted`}. Review it yourself.`,
     };
+  const earlier = baseLine === undefined ? '' : ` (line ${baseLine} in the baseline)`;
   return kind === 'unread'
-    ? { about, text: `An edit to ${place} affects ${setting}, which the plan cannot read. Review it yourself.` }
+    ? {
+        about,
+        text: `An edit to ${place} affects ${setting}${earlier}, which the plan cannot read. Review it yourself.`,
+      }
     : {
         about,
         text: `${setting} (${place}) changed from ${base} to ${head}, but the plan uses the stated ${nameKey(input)}.`,

@@ -10,13 +10,10 @@ import { parseEmbeddedFiles } from './embedded.ts';
 import { couldAffectPlan } from './files/relevance.ts';
 import { listInactiveFiles, reportMissingBases, reportOtherEnvironment } from './other-environments.ts';
 import { disableOutputTopics } from './output-topics.ts';
-import { listDocumentResources } from './routes/document-resources.ts';
-import { ResourceGraph } from './routes/resource-graph.ts';
-import type { Resource } from './routes/resources.ts';
 import { listQueueMentions } from './routes/queue-readers.ts';
 import { connectRabbitmq } from './routes/rabbitmq.ts';
 import { readArmSections, isArmTemplate } from './shapes/azure.ts';
-import { isTerraform, readTerraform } from './shapes/terraform.ts';
+import { isTerraform, readTerraform, type TerraformResult } from './shapes/terraform.ts';
 import { callsMessagingModule } from './shapes/terraform-contents.ts';
 import {
   isCloudFormationTemplate,
@@ -56,7 +53,7 @@ import { findApplications } from './shapes/spring-applications.ts';
 import { findLaunches } from './shapes/spring-deployments.ts';
 import { findPlaceholderUsers, findSpringFiles } from './shapes/spring-files.ts';
 import { listProfiles } from './shapes/spring-profiles.ts';
-import { readSpring } from './shapes/spring.ts';
+import { readSpring, type SpringReading } from './shapes/spring.ts';
 import { applyStages } from './stages.ts';
 import {
   mentionsSettings,
@@ -97,8 +94,18 @@ export interface Collection {
   readonly unselected: readonly string[];
   /** The names that would select a disabled section. */
   readonly disabled: readonly string[];
-  /** Evaluates all resources on the first call, including those of unknown types. */
-  readonly openGraph: () => ResourceGraph;
+  readonly parsed: ParsedFiles;
+}
+
+/** What the sections were extracted from. A comparison with a baseline also needs the text that is in no section. */
+export interface ParsedFiles extends Pick<TerraformResult, 'scopes'>, Pick<SpringReading, 'bodies'> {
+  /** The documents of all other formats. */
+  readonly documents: readonly TextDocument[];
+  /** The files that were not parsed, because they mention no setting. */
+  readonly others: readonly SourceFile[];
+  readonly parse: (file: string) => Promise<readonly Node[] | undefined>;
+  readonly readInclude: IncludeReader;
+  readonly selectedNames: readonly string[];
 }
 
 interface SourceFile extends SettingsFile {
@@ -134,9 +141,9 @@ export async function collect(
   const selectedNames = names.some(isStageName) ? names : [...names, ...findNamedEnvironment(files)];
   const allDocuments: TextDocument[] = [];
   const includedContent = new Includes(contents);
-  const relevant = selectRelevantFiles([...texts.values()]);
-  for (const [index, text] of relevant.entries()) {
-    onRead?.(index, relevant.length);
+  const relevant = new Set(selectRelevantFiles([...texts.values()]));
+  for (const [index, text] of [...relevant].entries()) {
+    onRead?.(index, relevant.size);
     try {
       allDocuments.push(
         ...(await parseDocuments(text, texts, selectedNames)).map((document) => includedContent.expand(document)),
@@ -186,12 +193,11 @@ export async function collect(
   const plainDocuments = otherDocuments.filter(
     (each) => !isTerraform(each) && !(includes.has(each.file) && isCloudFormationTemplate(each.node)),
   );
-  const listSiblings = ({ file }: TextDocument): readonly TextDocument[] => folders.get(folderOf(file)) ?? [];
   const namedSections = nameContainers([
     ...spring.sections,
     ...terraform.sections.map((section) => avoidEnvironments(section, profiles)),
     ...plainDocuments.flatMap((each) =>
-      disable(extractSections(each, listSiblings(each), readInclude, selectedNames), each.disabled),
+      disable(extractSections(each, folders.get(folderOf(each.file)) ?? [], readInclude, selectedNames), each.disabled),
     ),
   ]);
   const declaredSections = disableOutputTopics(namedSections, documents);
@@ -219,22 +225,25 @@ export async function collect(
   ];
   const applied = [...(environmentResult.applied ?? []), ...terraform.variables.listApplied(), ...spring.applied];
   const environment = nameEnvironment(applied);
-  const markedSections = await markOverrides(sections, {
-    contents,
-    requested: selectedNames,
-    parse: (file) => readNodes(file, allDocuments, texts, selectedNames),
-    isClaimed: (file, name) => terraform.variables.ownsVariable(file, name),
-  });
-  let graph: ResourceGraph | undefined;
-  const listResources = (): readonly Resource[] => [
-    ...terraform.listResources(),
-    ...spring.bodies.map((body) => ({ name: undefined, place: body.place, body })),
-    ...plainDocuments.flatMap((each) => listDocumentResources(each, listSiblings(each), readInclude, selectedNames)),
-  ];
+  const parse: ParsedFiles['parse'] = (file) => readNodes(file, allDocuments, texts, selectedNames);
+  const others = [...texts.values()].filter((text) => !relevant.has(text));
   return {
     files: listFiles(allDocuments, sections),
-    sections: markedSections,
-    openGraph: () => (graph ??= new ResourceGraph(listResources(), markedSections)),
+    sections: await markOverrides(sections, {
+      contents,
+      requested: selectedNames,
+      parse,
+      isClaimed: (file, name) => terraform.variables.ownsVariable(file, name),
+    }),
+    parsed: {
+      scopes: terraform.scopes,
+      bodies: spring.bodies,
+      documents: plainDocuments,
+      others,
+      parse,
+      readInclude,
+      selectedNames,
+    },
     faults,
     skipped: [
       ...terraform.skipped,

@@ -5,7 +5,7 @@
 // - variant: a combination of one alternative per part, which can be planned.
 // - layer: the profile inputs that come from the files, by path.
 // - family: a broker with all its clients.
-import type { Evidence, IgnoredQueue, QueueName, RouteResource } from '../../model/inputs.ts';
+import type { Evidence, IgnoredQueue, QueueName } from '../../model/inputs.ts';
 import type { Fault } from '../../profile/index.ts';
 import type { SettingInput } from '../../systems/setting.ts';
 import { addUnread, addUnreadSources, toTrace } from './add-unread.ts';
@@ -61,7 +61,6 @@ import { indexLinks } from './links.ts';
 import { type Conflict, dropAnswered, merge, type Merged } from './merge.ts';
 import { type Misspelling, findMisspellings } from './misspelled.ts';
 import { leaveConflictsOpen, type Provenance, traceProvenance } from './module-instances.ts';
-import { listRouteResources } from './routes/route-text.ts';
 import { listSteps, readQueueName } from './routes/steps.ts';
 import { describeScope } from './scope.ts';
 import { listSecondary, markRead } from './secondary.ts';
@@ -142,8 +141,17 @@ export interface SettingsVariant {
   readonly ignoredQueues?: readonly IgnoredQueue[];
   /** Hashes of the files and of the unread settings, with which a comparison with a baseline detects edits. */
   readonly evidence?: Evidence;
+  readonly origin?: VariantOrigin;
   readonly conflicts: readonly Conflict[];
   readonly findings: readonly SettingsFinding[];
+}
+
+/** What a variant was built from. */
+export interface VariantOrigin {
+  readonly alternatives: readonly Alternative[];
+  readonly unread: readonly UnreadSetting[];
+  readonly links: Links;
+  readonly collection: Collection;
 }
 
 /** Returns the settings that apply to the broker that a profile names, or to any broker if it names none. */
@@ -352,17 +360,12 @@ function buildReading(
     const isInEffect = ({ defaultAt }: UnreadSetting): boolean =>
       variantSettings.overridden.every(({ place }) => place !== defaultAt);
     const unread = [...dropAnswered(all).flatMap(findUnread).filter(isInEffect), ...unlinked.report(all)];
-    const listResources = (): readonly RouteResource[] =>
-      listRouteResources(all, [...unread, ...collection.unread], {
-        graph: collection.openGraph(),
-        links,
-        hashes: collection.hashes,
-      });
     const variant = {
       names: nameChoices(all),
       readers: nameChoices(all.filter(({ part }) => part === 'source' || part === 'consumer')),
       members: all.flatMap((each) => [each.name, ...(findCall(each)?.names ?? each.heads[0]?.block?.labels ?? [])]),
       provenance,
+      origin: { alternatives: all, unread, links, collection },
       isSecondary,
       layer: layer.size + variantSettings.conflicts.length === 0 ? (fallback ?? layer) : layer,
       conflicts: variantSettings.conflicts,
@@ -375,7 +378,6 @@ function buildReading(
         scope: describeScope(all, variantSettings, links, collection.environment),
         declared,
         route: all.flatMap((each) => listSteps(each, links)),
-        listResources,
         unread: [...traceWithoutWarning(all), ...unlinked.trace(all)],
       },
       findings: sortFindings([...reportMisspellings(typos), ...repeatFindings(checkSettings(layer), variantSettings)]),

@@ -164,7 +164,7 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
     });
     expect(await review(files(), renamed)).toMatchObject({
       code: 0,
-      comment: expect.stringContaining('affects the RabbitMQ binding'),
+      comment: expect.stringMatching(/Not judged: source .* was edited/),
     });
   });
 
@@ -181,7 +181,7 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
     });
     expect((await review(both, { ...both, ...deploy('payer', 'billing', 'none') })).code).toBe(1);
     const shared = await review(both, { ...both, ...deploy('packer', 'billing') });
-    expect(shared.comment).toMatch(/infra\/packer.yaml:7 affects the consumers that share the queue/);
+    expect(shared.comment).toMatch(/a consumer that shares the queue \(infra\/packer.yaml:7\)/);
     const named = edit({ ...both, ...deploy('packer', 'shipping', 'none') }, profile, '#billing', '#billing+packer');
     expect((await review(named, named)).code).toBe(1);
   });
@@ -353,7 +353,7 @@ describe('SNS and SQS', () => {
     const raw = await review(base, edit(base, main, 'endpoint =', 'raw_message_delivery = true\nendpoint ='));
     expect(raw).toMatchObject({
       code: 0,
-      comment: expect.stringContaining('affects raw_message_delivery, and so may change which messages'),
+      comment: expect.stringMatching(/Not judged: raw_message_delivery \(.*:\d+\) was edited/),
     });
     expect(await review(filter('"a", "b"'), filter('"b", "a"'))).toMatchObject({ code: 0, comment: '' });
   });

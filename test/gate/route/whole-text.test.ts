@@ -28,7 +28,12 @@ describe('an edit that is not judged', () => {
     ['sqs', 'delay = 0', 'delay = 900', 'infra/terraform.tfvars:1'],
     ['sqs', 'variable "delay"', denyAll, 'aws_sqs_queue_redrive_allow_policy dead (infra/main.tf:'],
     ['sqs', 'is_enabled = true', 'is_enabled = false', 'is_enabled (infra/main.tf:18)'],
-    ['sqs', '  raw_message_delivery = true\n', '', 'raw_message_delivery (infra/main.tf:24 in the baseline) was deleted'],
+    [
+      'sqs',
+      '  raw_message_delivery = true\n',
+      '',
+      'raw_message_delivery (infra/main.tf:24 in the baseline) was deleted',
+    ],
     ['sqs', ', "sqs:DeleteMessage"', '', 'statement.actions'],
     ['sqs', 'AWSLambdaSQSQueueExecutionRole', 'AWSLambdaBasicExecutionRole', 'policy_arn'],
     ['sqs', 'kms:Decrypt', 'kms:Encrypt', 'policy (infra/policy.json:1)'],
@@ -36,18 +41,27 @@ describe('an edit that is not judged', () => {
     ['sqs', 'hunter2', 'hunter3', 'environment.variables.TOKEN'],
     ['sqs', '${terraform.workspace}', '${var.stage}', 'the queue (infra/main.tf:3)'],
     ['registry', 'timeout       = 30', 'timeout = 30\nreserved_concurrent_executions = 0', 'reserved_concurrent'],
-    ['registry', 'create_dlq ', 'dlq_redrive_allow_policy = { redrivePermission = "denyAll" }\ncreate_dlq ', 'redrivePermission'],
+    [
+      'registry',
+      'create_dlq ',
+      'dlq_redrive_allow_policy = { redrivePermission = "denyAll" }\ncreate_dlq ',
+      'redrivePermission',
+    ],
     ['remoteModule', '345600', '60', 'queues.billing.message_retention_seconds (infra/main.tf:4)'],
     ['remoteModule', '8080', '8081', 'port (infra/main.tf:3)'],
     ['remoteModule', 'ref=v1', 'ref=v2', 'source (infra/main.tf:2)'],
     ['serviceBus', '"Active"', '"Disabled"', 'status (infra/main.tf:8)'],
     ['serviceBus', "'paid'", "'sent'", 'sql_filter (infra/main.tf:12)'],
     ['serviceBus', '00:45:00', '00:01:00', 'maxAutoLockRenewalDuration (infra/main.tf:25)'],
-    ['serviceBus', '"maxAutoLock', '"autoCompleteMessages": false, "maxAutoLock', 'autoCompleteMessages (app/host.json:6)'],
+    [
+      'serviceBus',
+      '"maxAutoLock',
+      '"autoCompleteMessages": false, "maxAutoLock',
+      'autoCompleteMessages (app/host.json:6)',
+    ],
     ['serviceBus', 'status ', 'auto_delete_on_idle = "PT10M"\nstatus ', 'auto_delete_on_idle'],
     ['pubsub', 'resource "google_pubsub_topic_iam_member"', '#', 'in the baseline) was deleted'],
-    ['spring', 'enabled: true', 'enabled: false', 'retry.enabled (app/application.yml:13)'],
-    ['spring', 'rejected: false', 'rejected: true', 'default-requeue-rejected'],
+    ['spring', 'enabled: true', 'enabled: false', 'retry.enabled (line 13 in the baseline)'],
     ['spring', 'virtual-host: shop', 'virtual-host: other', 'virtual-host (app/application.yml:8)'],
     ['spring', 'keep: 7d', 'keep: 1h', 'app.dedup.keep (app/application.yml:5)'],
     ['spring', 'replicas: 3', 'replicas: 0', 'replicas (deploy/app.yaml:5)'],
@@ -89,7 +103,11 @@ describe('an edit that is not judged', () => {
   });
 
   it('is named next to an edit that is judged on the same line', async () => {
-    const { comment } = await reviewEdit(['strimzi', '604800000, max.message.bytes: 1048576', '704800000, max.message.bytes: 1']);
+    const { comment } = await reviewEdit([
+      'strimzi',
+      '604800000, max.message.bytes: 1048576',
+      '704800000, max.message.bytes: 1',
+    ]);
     expect(comment.match(/Not judged.*/g)).toEqual([expect.stringContaining('max.message.bytes')]);
   });
 
@@ -100,9 +118,15 @@ describe('an edit that is not judged', () => {
   });
 
   it('is a new address of a Terraform queue, unless a moved block leads to it', async () => {
-    const renamed = { ...sqs, 'infra/main.tf': sqs['infra/main.tf']?.replaceAll(/(queue" "|queue\.)dead/g, '$1dlq') ?? '' };
+    const renamed = {
+      ...sqs,
+      'infra/main.tf': sqs['infra/main.tf']?.replaceAll(/(queue" "|queue\.)dead/g, '$1dlq') ?? '',
+    };
     expect((await review(sqs, renamed)).comment).toContain('address (infra/main.tf:10)');
-    const moved = { ...renamed, 'infra/moved.tf': 'moved {\n  from = aws_sqs_queue.dead\n  to = aws_sqs_queue.dlq\n}\n' };
+    const moved = {
+      ...renamed,
+      'infra/moved.tf': 'moved {\n  from = aws_sqs_queue.dead\n  to = aws_sqs_queue.dlq\n}\n',
+    };
     expect(await review(sqs, moved)).toMatchObject({ code: 0, comment: '' });
   });
 });
@@ -223,7 +247,9 @@ describe('a replaced queue', () => {
   });
 
   it('fails although a subscription of another topic keeps the name', async () => {
-    const text = serviceBus['infra/main.tf']?.replace('"worker"', '"invoices"').replaceAll(/(?<=[".])billing/g, 'invoices');
+    const text = serviceBus['infra/main.tf']
+      ?.replace('"worker"', '"invoices"')
+      .replaceAll(/(?<=[".])billing/g, 'invoices');
     const head = edit({ ...serviceBus, 'infra/main.tf': text ?? '' }, 'services/billing.yaml', '#billing', '#invoices');
     expect((await review(serviceBus, head)).comment).toMatch(replaced);
   });
@@ -232,11 +258,16 @@ describe('a replaced queue', () => {
     ['sqs', '#billing', /(?<=queue" "|queue\.|name +=\s")shipping/g],
     ['strimzi', '#orders', /clicks/g],
     ['sam', '', /Dead\b/g],
-  ] as const)('fails among all queues of the files, or under a new logical ID: %s', async (name, selection, pattern) => {
-    const base = edit(repositories[name], 'services/billing.yaml', selection, '');
-    const head = Object.fromEntries(Object.entries(base).map(([file, text]) => [file, text.replaceAll(pattern, 'Other')]));
-    expect((await review(base, head)).comment).toMatch(replaced);
-  });
+  ] as const)(
+    'fails among all queues of the files, or under a new logical ID: %s',
+    async (name, selection, pattern) => {
+      const base = edit(repositories[name], 'services/billing.yaml', selection, '');
+      const head = Object.fromEntries(
+        Object.entries(base).map(([file, text]) => [file, text.replaceAll(pattern, 'Other')]),
+      );
+      expect((await review(base, head)).comment).toMatch(replaced);
+    },
+  );
 });
 
 describe('a saved plan as the baseline', () => {

@@ -28,14 +28,8 @@ const describeSetting = (role: RouteStep['role'], lines: readonly Line[]): reado
   lines.slice(0, 1).map(({ name, place }) => toStep(role, name.replace(/\..*/, ''), place, listNodes(lines)));
 
 const routingKeys = /^(?:source|routing_?key|type|pattern|priority|apply.?to|arguments\..*)$/i;
-const filterKeys = /^filter_?(?:policy|criteria|patterns)(?:$|\.)/i;
-const nameKeys = /^(?:queue_?|topic_?)?name(?:_prefix)?$/i;
-
-/** Whether the gate compares a line by its meaning: the name of a queue, or which messages a feed takes. */
-export const isJudgedByRoute = ({ kind, routing }: SettingsSection, { name }: Line): boolean =>
-  (kind.part === 'source' && nameKeys.test(name)) ||
-  (kind === snsSubscriptionKind && filterKeys.test(name)) ||
-  (routing !== undefined && /^routing_?key$/i.test(name));
+export const filterKeys = /^filter_?(?:policy|criteria|patterns)(?:$|\.)/i;
+export const nameKeys = /^(?:queue_?|topic_?)?name(?:_prefix)?$/i;
 
 function readFilter(node: Node): FilterValue {
   const value = parseEmbeddedJson(node);
@@ -152,7 +146,7 @@ export function listSteps(
       .flatMap((each) => pickLines(each, /^redrive_?policy/i).slice(0, 1))
       .map(({ name, place }) => toStep('undelivered', name.replace(/\..*/, ''), place)),
     ...(consumer ? [describeConsumer(consumer)] : []),
-    ...readers.map((place) => toStep('reader', 'the consumers that share the queue', place)),
+    ...readers.map((place) => toStep('reader', 'a consumer that shares the queue', place)),
     ...listDeadLetterSteps(queue, keepers, links),
     ...links.targets(queue, 'policy').map((each) => describe('evaluated', each, pickLines(each, routingKeys))),
   ];

@@ -1,7 +1,6 @@
 // Reads Azure Resource Manager (ARM) templates. Each known resource becomes a section: the settings of one queue, topic
 // or namespace.
 import { disable } from '../disabled.ts';
-import type { Resource } from '../routes/resources.ts';
 import { kindOfResource, type SettingsSection, sectionOf } from '../section.ts';
 import {
   at,
@@ -41,14 +40,22 @@ const readParameterValues = (node: Node): readonly SettingEntry[] =>
     return value === undefined ? [] : [{ ...entry, value }];
   });
 
+interface ArmResource {
+  readonly type: string;
+  readonly name: string | undefined;
+  readonly id: string;
+  readonly body: Node;
+  readonly isDisabled: boolean;
+}
+
 /**
  * A template's resources, including child resources and the nested templates that Bicep modules compile to. `siblings`
  * are the documents in the same directory, which are searched for parameter files.
  */
-function evaluateResources(
+export function evaluateResources(
   { node, file }: TextDocument,
   siblings: readonly TextDocument[],
-): readonly (Resource & { readonly type: string; readonly id: string; readonly isDisabled: boolean })[] {
+): readonly ArmResource[] {
   const parameterValues = mergeParameterValues(
     siblings.flatMap((other) => (isArmTemplate(other.node) ? [] : readParameterValues(other.node))),
   );
@@ -57,14 +64,10 @@ function evaluateResources(
     // A name is a path or an expression that starts with the namespace. Its last segment is the entity's own name.
     name: /([\w.-]+)'?\)*\]?$/.exec(textOf(at(resource, 'name')) ?? '')?.[1],
     id: `${file}#${type} ${textOf(at(resource, 'name')) ?? resource.place.line}`,
-    place: resource.place,
     body: resolveValue(template, resource, 0),
     isDisabled: isResourceDisabled(template, resource),
   }));
 }
-
-export const listArmResources = (document: TextDocument, siblings: readonly TextDocument[]): readonly Resource[] =>
-  evaluateResources(document, siblings).filter(({ isDisabled }) => !isDisabled);
 
 export const readArmSections = (
   document: TextDocument,

@@ -3,7 +3,6 @@
 import { eventTargetKind } from '../../../systems/eventbridge-settings.ts';
 import { snsSubscriptionKind, snsTopicKind } from '../../../systems/sns-settings.ts';
 import { disable } from '../disabled.ts';
-import type { Resource } from '../routes/resources.ts';
 import { kindById, kindOfResource, markPartial, rejectKeys, type SettingsSection, sectionOf } from '../section.ts';
 import {
   at,
@@ -270,21 +269,6 @@ export const openTemplateScope = ({ node }: TextDocument, siblings: readonly Tex
       siblings.flatMap((other) => (isCloudFormationTemplate(other.node) ? [] : readParameterFile(other.node))),
     ),
   );
-
-/** All resources that a template deploys, with their attributes and properties side by side. */
-export const listTemplateResources = (
-  document: Node,
-  scope: Pick<TemplateScope, 'resolve' | 'isFalse'>,
-  file: string,
-): readonly Resource[] =>
-  entriesOf(at(document, 'Resources')).flatMap(({ key, value, place }) => {
-    if (scope.isFalse(textOf(at(value, 'Condition')) ?? '')) return [];
-    const entries = entriesOf(scope.resolve(value)).flatMap((entry) =>
-      entry.key === 'Properties' && entry.value.kind === 'mapping' ? entry.value.entries : entry,
-    );
-    const type = textOf(at(value, 'Type')) ?? '';
-    return { type, name: key, id: `${file}#${key}`, place, body: mapping(entries, place) };
-  });
 
 /**
  * The sections for a document's `Resources`. The Serverless reader passes a `scope` that also expands its variables.

@@ -1,6 +1,5 @@
 // Reads Serverless Framework services into sections. A section holds the settings of one queue, function or event
 // source.
-import type { Resource } from '../routes/resources.ts';
 import { kindById, markPartial, rejectKeys, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
 import { chooseStage, listStages } from '../stages.ts';
 import {
@@ -11,7 +10,6 @@ import {
   type Node,
   type Place,
   scalar,
-  type SettingEntry,
   type TextDocument,
   textOf,
   unresolved,
@@ -20,7 +18,6 @@ import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import {
   classifyEventType,
   isOpaque,
-  listTemplateResources,
   qualifyReference,
   readResourceSections,
   TemplateScope,
@@ -152,14 +149,12 @@ export const isServerless = (document: Node): boolean =>
 export const listServiceStages = (document: Node): readonly string[] =>
   listStages(['custom', 'params', 'stages'].flatMap((key) => at(document, key) ?? []));
 
-type Scope = Pick<TemplateScope, 'resolve' | 'isFalse'>;
-
 /** The CloudFormation template in a service's `resources`, and the scope that evaluates it and the service. */
-function openService(
+export function openService(
   { node, file }: TextDocument,
   readFile: IncludeReader,
   requested: readonly string[],
-): { readonly resources: Node; readonly scope: Scope } {
+): { readonly resources: Node; readonly scope: Pick<TemplateScope, 'resolve' | 'isFalse'> } {
   const stages = listServiceStages(node);
   const defaultStage = new ServerlessScope(node, file, readFile).readDefaultStage();
   const stage = stages.length === 0 ? undefined : chooseStage(defaultStage, node.place, stages, requested);
@@ -197,32 +192,6 @@ export function readServerlessSections(
   const { resources, scope } = openService(document, readFile, requested);
   const { node, file } = document;
   return [...readResourceSections(resources, scope, file), ...readFunctionSections(node, scope, file)];
-}
-
-export function listServiceResources(
-  document: TextDocument,
-  readFile: IncludeReader,
-  requested: readonly string[],
-): readonly Resource[] {
-  const { resources, scope } = openService(document, readFile, requested);
-  const { node, file } = document;
-  const describe = (type: string, { key, value, place }: SettingEntry): Resource => ({
-    type,
-    name: key,
-    id: `${file}#${type} ${key}`,
-    place,
-    body: scope.resolve(value),
-  });
-  const listBlock = (type: string, key: string): readonly Resource[] =>
-    itemsOf(at(node, key))
-      .flatMap((part) => entriesOf(scope.resolve(part)))
-      .map((entry) => describe(type, entry));
-  return [
-    ...listTemplateResources(resources, scope, file),
-    ...listBlock('function', 'functions'),
-    ...listBlock('construct', 'constructs'),
-    ...entriesOf(node).flatMap((entry) => (entry.key === 'provider' ? describe('service', entry) : [])),
-  ];
 }
 
 /** The CloudFormation logical id that the framework generates for a function, by which resources refer to it. */

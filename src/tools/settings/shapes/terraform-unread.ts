@@ -1,7 +1,7 @@
 // Reports Terraform `module` blocks (calls) whose source could not be read, and finds the queues that they may affect.
 import type { Fault } from '../../../errors/input-error.ts';
 import type { UnreadSetting } from '../section.ts';
-import { entriesOf, listOf, mapping, type Node, type Place, type SettingEntry } from '../tree.ts';
+import { listOf, type Node, type Place, type SettingEntry } from '../tree.ts';
 import { findLocalSource } from './terraform-modules.ts';
 import type { DeclaredSection } from './terraform-names.ts';
 import type { TerraformScope } from './terraform-scope.ts';
@@ -24,15 +24,6 @@ export const reportUnread = ({ key, value, place }: SettingEntry): Fault => ({
   position: place,
   message: `the source of the Terraform module "${key}" ${explainSource(value)}`,
 });
-
-/** Evaluates a block. A known `count` or `for_each` is left out, because each of its instances is compared. */
-export function resolveArguments(block: Node, scope: TerraformScope): Node {
-  const entries = entriesOf(scope.resolve(block));
-  return mapping(
-    entries.filter(({ key, value }) => !/^(?:count|for_each)$/.test(key) || value.kind === 'unresolved'),
-    block.place,
-  );
-}
 
 export const describeUnreadCall = ({ key, value, place }: SettingEntry, scope: TerraformScope): UnreadSetting => ({
   setting: `module "${key}"`,

@@ -3,12 +3,9 @@
 import { disable } from '../disabled.ts';
 import type { Fault } from '../../../errors/input-error.ts';
 import { kindOfResource, type SettingsSection, sectionOf, type UnreadSetting } from '../section.ts';
-import type { Resource } from '../routes/resources.ts';
-import { listOrigins } from '../excerpts.ts';
 import type { SettingsFile } from '../syntax.ts';
 import {
   at,
-  entriesOf,
   listOf,
   type SettingEntry,
   type SettingMapping,
@@ -25,13 +22,7 @@ import { addKey, type DeclaredSection, nameSections } from './terraform-names.ts
 import { mergeOverrides } from './terraform-overrides.ts';
 import { listUnreadFiles, readProgram } from './terraform-programs.ts';
 import { EvaluationLimits, TerraformScope } from './terraform-scope.ts';
-import {
-  assignUnread,
-  describeUnreadCall,
-  reportUnread,
-  resolveArguments,
-  type ScopedUnread,
-} from './terraform-unread.ts';
+import { assignUnread, describeUnreadCall, reportUnread, type ScopedUnread } from './terraform-unread.ts';
 import { VariableFiles } from './terraform-variables.ts';
 
 /** Whether a document is a Terraform file, in HCL or JSON syntax. */
@@ -54,7 +45,7 @@ export interface TerraformResult {
    * this includes calls that seem unrelated to messaging.
    */
   readonly incomplete: ReadonlyMap<string, Fault>;
-  readonly listResources: () => readonly Resource[];
+  readonly scopes: ReadonlyMap<TerraformScope, RelevantBlocks>;
 }
 
 /**
@@ -92,6 +83,7 @@ export function readTerraform(
   );
   return {
     variables,
+    scopes: new Map(scopes.map((scope) => [scope, contents.list(scope.module)])),
     sections: nameSections(sections, (file) => byName.get(file)?.isFollowed === true),
     skipped: [...new Set(unreadCalls.map(({ block }) => block))].map(reportUnread),
     unread: [...unattributedCalls, ...loaded.flatMap(listUnreadFiles)],
@@ -100,34 +92,7 @@ export function readTerraform(
         contents.list(root).incompleteCalls.map(([{ key }, call]) => [key, reportUnread(call)] as const),
       ),
     ),
-    listResources: () => scopes.flatMap((scope) => listResources(scope, contents.list(scope.module))),
   };
-}
-
-/** Every resource, data source and call in a module, except for the calls that are entered or reported as not read. */
-function listResources(scope: TerraformScope, { calls, unreadCalls }: RelevantBlocks): readonly Resource[] {
-  const callers = scope.listCalls();
-  const moves = [scope, ...callers.map(({ caller }) => caller)]
-    .flatMap(({ module }) => module.documents.flatMap(({ node }) => entriesOf(node)))
-    .flatMap(({ key, value }) => (key === 'moved' ? (at(value, 'to') ?? []) : []))
-    .flatMap((to) => listOrigins(to).flatMap((each) => (each.kind === 'expression' ? each.path : [])));
-  return [...scope.module.blocks].flatMap(([name, entry]) => {
-    if (/^(?:var|local|output)\./.test(name) || calls.includes(entry) || unreadCalls.includes(entry)) return [];
-    if (scope.explainDisabled(entry.value) !== undefined) return [];
-    return scope.listInstances(entry.value).map(({ key, body }): Resource => {
-      const labels = [...callers.map(({ block }) => block.key), entry.key];
-      const text = [...callers.map((each) => addKey(each.block.key, each.key)), addKey(name, key)].join('.');
-      return {
-        type: name.slice(0, -entry.key.length - 1),
-        name: addKey(entry.key, key),
-        id: scope.identify(name, key),
-        place: entry.place,
-        body: resolveArguments(body, scope),
-        call: callers[0],
-        address: { text, isMoved: labels.some((label) => moves.includes(label)) },
-      };
-    });
-  });
 }
 
 const listScopes = (scope: TerraformScope, contents: ModuleContents): readonly TerraformScope[] => [

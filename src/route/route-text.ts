@@ -1,18 +1,18 @@
 // Records every argument on the route of a service, so that a comparison with a baseline can name each edit that it does
 // not judge. A section is the configuration of one queue, topic, function, client or server.
 import { posix } from 'node:path';
-import type { Evidence, RouteArgument, RouteResource } from '../../../model/inputs.ts';
-import { concernsMessages } from '../../../systems/route-keys.ts';
-import { type Alternative, sectionsIn } from '../alternatives.ts';
-import type { Links } from '../evaluate.ts';
-import { hash, listExcerpts } from '../excerpts.ts';
-import { findDeclaredName, type Line, type SettingsSection, type UnreadSetting } from '../section.ts';
-import { splitText } from '../text-parts.ts';
-import { folderOf, normalizeSettingName, type Place, scalar } from '../tree.ts';
+import type { Evidence, RouteArgument, RouteResource } from '../model/inputs.ts';
+import { concernsMessages } from './keys.ts';
+import { type Alternative, sectionsIn } from '../tools/settings/alternatives.ts';
+import type { Links } from '../tools/settings/evaluate.ts';
+import { hash, listExcerpts } from '../tools/settings/excerpts.ts';
+import { findDeclaredName, type SettingsSection, type UnreadSetting } from '../tools/settings/section.ts';
+import { splitText } from '../tools/settings/text-parts.ts';
+import { folderOf, normalizeSettingName, scalar } from '../tools/settings/tree.ts';
 import { listPlaces, type ResourceGraph, type Vertex } from './resource-graph.ts';
-import { type Leaf, listArguments, listLeaves } from './resources.ts';
-import { listFeeds } from './routes.ts';
-import { isJudgedByRoute } from './steps.ts';
+import { type Leaf, listArguments, listLeaves } from './resource.ts';
+import { listFeeds } from '../tools/settings/routes/routes.ts';
+import { indexJudgedLines } from './judged-lines.ts';
 
 interface Context {
   readonly graph: ResourceGraph;
@@ -83,23 +83,7 @@ export function listRouteResources(
   const { graph, links } = context;
   const sections = listSections(all, links);
   const [queue] = all.find(({ part }) => part === 'source')?.heads ?? [];
-  const read = new Set<Place>(
-    all
-      .flatMap(({ evaluations }) => evaluations)
-      .flatMap(({ values, dead, unlimited }) => [
-        ...values.filter(({ isDefault }) => !isDefault),
-        ...dead,
-        ...unlimited,
-      ])
-      .map(({ place }) => place),
-  );
-  const isJudged = (section: SettingsSection, line: Line): boolean => {
-    const { setting, place } = line;
-    // The text of a resource that a setting leads to is compared instead.
-    const target = setting?.relation === undefined ? undefined : links.linked(section, setting.relation);
-    if (target !== undefined && target.kind.part !== 'function' && sections.has(target)) return true;
-    return (read.has(place) && !isNested(section, line)) || isJudgedByRoute(section, line);
-  };
+  const isJudged = indexJudgedLines(all, sections, links);
   const ofSections = [...sections].map((section): RouteResource => {
     const { kind, name = '', place, lines, ids } = section;
     const isClient = ids.length === 0 && ['consumer', 'producer', 'broker'].includes(kind.part);
@@ -142,7 +126,3 @@ export function listRouteResources(
   );
   return [...ofSections, ...ofResources, ...ofModules];
 }
-
-/** The keys in a JSON string share its place, so that an unknown one would count as read with the others. */
-const isNested = ({ lines }: SettingsSection, { setting, place }: Line): boolean =>
-  setting === undefined && lines.some((other) => other.place === place && other.setting !== undefined);

@@ -1,7 +1,7 @@
 // A resource is one block of a deployment, whether or not the planner knows its type, or one file of an application.
-import { isHarmless } from '../../../systems/route-keys.ts';
-import { parseEmbeddedJson } from '../section.ts';
-import { at, entriesOf, isNull, type Node, type Place, textOf } from '../tree.ts';
+import { isHarmless } from './keys.ts';
+import { parseEmbeddedJson } from '../tools/settings/section.ts';
+import { at, entriesOf, isNull, type Node, type Place, textOf } from '../tools/settings/tree.ts';
 
 export interface Resource {
   /** Absent for the file of an application, which also has keys that do not concern its messages. */

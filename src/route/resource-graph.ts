@@ -1,10 +1,10 @@
 // Finds the resources that belong to a route: those that declare its queues and clients, and those that are connected
 // to them. A section is the configuration of one queue, topic, function, client or server.
-import { concernsMessages, isHarmless, listNamedBrokers } from '../../../systems/route-keys.ts';
-import { listOrigins } from '../excerpts.ts';
-import { findDeclaredName, type SettingsSection } from '../section.ts';
-import { type Node, type Place, textOf } from '../tree.ts';
-import { type Leaf, listArguments, type Resource } from './resources.ts';
+import { anyBroker, concernsMessages, isHarmless, listNamedBrokers } from './keys.ts';
+import { listOrigins } from '../tools/settings/excerpts.ts';
+import { findDeclaredName, type SettingsSection } from '../tools/settings/section.ts';
+import { type Node, type Place, textOf } from '../tools/settings/tree.ts';
+import { type Leaf, listArguments, type Resource } from './resource.ts';
 
 /** A resource with its place among the others. */
 export interface Vertex extends Resource {
@@ -60,7 +60,7 @@ export class ResourceGraph {
     for (const vertex of relevant) {
       if ([vertex, ...vertex.targets.keys()].some((each) => each.sections.length > 0)) continue;
       const keys = [vertex.type, ...vertex.leaves.flatMap(({ path }) => path)].join(' ');
-      for (const broker of vertex.type === undefined ? [''] : listNamedBrokers(keys))
+      for (const broker of vertex.type === undefined ? [anyBroker] : listNamedBrokers(keys))
         append(this.#loose, broker, vertex);
     }
   }
@@ -82,7 +82,10 @@ export class ResourceGraph {
    */
   listConnected(route: ReadonlySet<SettingsSection>, heads: readonly SettingsSection[]): ReadonlySet<Vertex> {
     const listAll = (some: Iterable<SettingsSection>): Vertex[] => [...some].flatMap((each) => this.listOwners(each));
-    const brokers = new Set(['', ...[...route].flatMap(({ kind }) => listNamedBrokers(`${kind.id} ${kind.system}`))]);
+    const brokers = new Set([
+      anyBroker,
+      ...[...route].flatMap(({ kind }) => listNamedBrokers(`${kind.id} ${kind.system}`)),
+    ]);
     const loose = [...this.#loose].flatMap(([broker, some]) => (brokers.size === 1 || brokers.has(broker) ? some : []));
     const owners = new Set([...listAll(route), ...loose]);
     const own = new Set(listAll(heads));

@@ -1,5 +1,5 @@
 // Decides from its name whether a key or a resource is left out when the route of a service is compared with a baseline.
-import { matchAny, splitWords } from './delivery-keys.ts';
+import { matchAny, splitWords } from '../systems/delivery-keys.ts';
 
 /** The one list of what cannot lose or repeat a message. Each entry matches the words of a key or a type. */
 const harmless = matchAny(
@@ -13,6 +13,9 @@ const harmless = matchAny(
   'memory|cpu|resources (?:limits|requests)|ephemeral storage|probe|health ?check',
 );
 
+/** The id for the settings of a framework, which can run on any broker. */
+export const anyBroker = 'any';
+
 const brokers: Readonly<Record<string, RegExp>> = {
   kafka: matchAny('kafka|msk|strimzi|confluent'),
   rabbitmq: matchAny('rabbit(?: ?mq)?|amqp'),
@@ -22,6 +25,7 @@ const brokers: Readonly<Record<string, RegExp>> = {
   serviceBus: matchAny('service ?bus'),
   nats: matchAny('nats|jet ?stream'),
   pulsar: matchAny('pulsar'),
+  [anyBroker]: matchAny('messaging|celery'),
 };
 
 /** The brokers that a key or a type names. */
