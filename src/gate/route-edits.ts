@@ -56,12 +56,19 @@ const changesQueue = (base: Profile, head: Profile, setting: string): boolean =>
     return own === setting && name !== undefined && names.length > 0 && !names.some((each) => isSameName(each, name));
   });
 
-/** The edits to the route that change no argument of its resources, or one whose effect is known only in part. */
+/** Which messages an exchange gets is unknown, so a binding to another one cannot be judged. */
+function bindsNewOrigin(base: Profile, head: Profile): boolean {
+  const [before = [], after = []] = [base, head].map((side) => listFilters(side, 'feed').map(({ origin }) => origin));
+  return after.some((origin) => !before.includes(origin));
+}
+
+/** The edits to the route whose effect the rules below know only in part. */
 export const listOpenRouteEdits = (base: Profile, head: Profile): readonly SettingEdit[] =>
   listRouteEdits(base, head)
-    .filter(({ role, setting, hasAdded }) =>
-      role === 'reader' ? hasAdded && listSteps(base, role).length > 0 : changesQueue(base, head, setting),
-    )
+    .filter(({ role, setting, hasAdded }) => {
+      if (role === 'reader') return hasAdded && listSteps(base, role).length > 0;
+      return role === 'feed' ? bindsNewOrigin(base, head) : changesQueue(base, head, setting);
+    })
     .map(({ setting, file, line }) => ({ setting, file, ...(line !== undefined && { line }) }));
 
 const listFilters = (profile: Profile, role: RouteStep['role']): readonly MessageFilter[] =>

@@ -29,22 +29,23 @@ function pairResources(sides: Sides<RouteResource>): readonly Sides<RouteResourc
   ];
 }
 
-type UnjudgedEdit = SettingEdit & Pick<UnseenEdit, 'baseLine'>;
+type UnjudgedEdit = SettingEdit & Pick<UnseenEdit, 'baseLine' | 'isNew'>;
 
 const describe = ({ setting, file, line }: RouteArgument | RouteResource, isDeleted: boolean): UnjudgedEdit => ({
   setting,
   file,
-  ...(isDeleted ? { baseLine: line } : { line }),
+  ...(isDeleted ? { baseLine: line } : { line, isNew: true }),
 });
 
 function compareArgument(base: Profile, head: Profile, [before, after]: Sides<RouteArgument>): readonly UnjudgedEdit[] {
   const [removed, added] = [subtract(before, after), subtract(after, before)];
   const first = (added.length > 0 ? added : removed).find(({ isJudged }) => !isJudged);
   if (first === undefined || (first.isImplicit && Math.min(removed.length, added.length) === 0)) return [];
-  if (added.length === 0) return [describe(first, true)];
+  if (added.length === 0 || removed.length === 0) return [describe(first, added.length === 0)];
   // The edited line can be that of a variable.
-  const edit = removed.length === 0 ? undefined : locateEdit(base, head, removed, added);
-  return [edit?.line === undefined ? describe(first, false) : edit];
+  const { setting, file, line } = first;
+  const edit = locateEdit(base, head, removed, added);
+  return [edit?.line === undefined ? { setting, file, line } : edit];
 }
 
 function compareResources(

@@ -106,7 +106,9 @@ export function listDocumentResources(
     );
   if (!isKubernetes(node)) return [{ name: /(?:^|\/)values[^/]*$/.test(file) ? 'values' : holder, place, body: node }];
   const body = mapping(
-    entriesOf(node).flatMap((entry) => (entry.key === 'metadata' ? entriesOf(entry.value) : entry)),
+    entriesOf(node).flatMap((entry) =>
+      entry.key === 'metadata' ? entriesOf(entry.value) : entry.key === 'kind' ? [] : entry,
+    ),
     place,
   );
   return [{ type: textOf(at(node, 'kind')) ?? '', name: textOf(at(body, 'name')), place, body }];

@@ -32,10 +32,6 @@ export function indexJudgedLines(
       ])
       .map(({ place }) => place),
   );
-  const bindings = [...route].filter(({ routing }) => routing !== undefined);
-  const feeds = new Set(bindings.filter((each) => links.linked(each, 'binding of') !== undefined));
-  // Which messages an exchange gets is unknown, so one binding for each exchange stands for it.
-  const origins = new Set(new Map([...feeds].map((each) => [each.routing?.origin, each])).values());
   return (section, line) => {
     const { setting, name, place } = line;
     const { kind } = section;
@@ -44,7 +40,7 @@ export function indexJudgedLines(
     if (target !== undefined && target.kind.part !== 'function' && route.has(target)) return true;
     if (read.has(place) && !isNested(section, line)) return true;
     if (kind === snsSubscriptionKind) return filterKeys.test(name);
-    if (topologyKinds.has(kind)) return topologyKeys.test(name) && !(name === 'source' && origins.has(section));
+    if (topologyKinds.has(kind)) return topologyKeys.test(name);
     return kind.part === 'source' && (nameKeys.test(name) || /dead.letter.routing.key$/.test(name));
   };
 }

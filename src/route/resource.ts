@@ -39,12 +39,12 @@ function describeItem({ path, trail }: Leaf, item: Node, index: number): Leaf {
     : { path: path.concat(keys), place, node: item, trail: [...trail, place] };
 }
 
-/** The values below a key, except for harmless ones. A null counts as an omitted key. */
+/** The values below a key, except for harmless ones. A null or an empty block counts as an omitted key. */
 export function listLeaves(parent: Leaf): readonly Leaf[] {
   const { path, trail } = parent;
   const node = parseEmbeddedJson(parent.node);
   if (node.kind === 'list') return node.items.flatMap((item, index) => listLeaves(describeItem(parent, item, index)));
-  if (entriesOf(node).length === 0) return isNull(node) || isHarmless(path) ? [] : [{ ...parent, node }];
+  if (node.kind !== 'mapping') return isNull(node) || isHarmless(path) ? [] : [{ ...parent, node }];
   return entriesOf(node).flatMap(({ key, place, value }) =>
     listLeaves({ path: [...path, key], place, node: value, trail: [...trail, place] }),
   );

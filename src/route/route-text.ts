@@ -22,11 +22,16 @@ interface Context {
 
 /** The sections of a plan, and those that deliver to its queue, give access to it or lead its dead letters on. */
 function listSections(all: readonly Alternative[], links: Links): ReadonlySet<SettingsSection> {
-  const sections = new Set(sectionsIn(all.filter(({ part }) => part !== 'store')));
+  const feeds = all.flatMap(({ part, heads: [queue] }) => (part === 'source' && queue ? listFeeds(queue, links) : []));
+  const sections = new Set([...sectionsIn(all.filter(({ part }) => part !== 'store')), ...feeds]);
   for (const section of sections) {
-    const feeds = section.kind.part === 'source' ? listFeeds(section, links) : [];
-    const steps = ['exchange', 'policy', 'retry', 'dead-letter step'].flatMap((each) => links.targets(section, each));
-    for (const each of [...feeds, ...links.referrers(section, 'access'), ...steps]) sections.add(each);
+    const steps = ['exchange', 'retry', 'dead-letter step'].flatMap((relation) => links.targets(section, relation));
+    // A queue has the lines of the policies that are in effect.
+    const places = new Set(section.lines.map(({ place }) => place));
+    const policies = links
+      .targets(section, 'policy')
+      .filter(({ lines }) => lines.some(({ place }) => places.has(place)));
+    for (const each of [...links.referrers(section, 'access'), ...steps, ...policies]) sections.add(each);
   }
   return sections;
 }

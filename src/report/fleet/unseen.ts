@@ -11,15 +11,17 @@ const about = 'Not checked';
  * the old and the new value.
  */
 export function describeUnseen(edit: UnseenEdit): Remark {
-  const { kind, setting, file, baseLine, input = '', base = 'not set', head = 'not set' } = edit;
+  const { kind, setting, file, baseLine, isNew, input = '', base = 'not set', head = 'not set' } = edit;
   if (kind === 'removed-path')
     return { about, text: `The key "from" no longer names ${file}, so edits to those files are not checked.` };
   const place = printPlace(edit);
-  if (kind === 'route')
-    return {
-      about: 'Not judged',
-      text: `${setting} (${place}${baseLine === undefined ? ') was edited' : `:${baseLine} in the baseline) was deleted`}. Review it yourself.`,
-    };
+  if (kind === 'route') {
+    const change =
+      baseLine === undefined
+        ? `(${place}) was ${isNew ? 'added' : 'edited'}`
+        : `(${place}:${baseLine} in the baseline) was deleted`;
+    return { about: 'Not judged', text: `${setting} ${change}. Review it yourself.` };
+  }
   const earlier = baseLine === undefined ? '' : ` (line ${baseLine} in the baseline)`;
   return kind === 'unread'
     ? {

@@ -110,10 +110,16 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
       'a policy for exchanges',
       policy('all', { pattern: '.*', priority: 9, applyTo: 'exchanges', definition: { a: 1 } }),
     ],
-    ['a further key', { bindings: [feed, ['events', 'billing', 'order.paid.late'], toDeadLetters] }],
     ['a wider binding', { bindings: [['events', 'billing', 'order.#'], toDeadLetters] }],
     ['a wider binding of the dead letters', { bindings: [feed, ['failed', 'billing.dlq', '#']] }],
     ['a fanout exchange for them', { exchanges: { ...base.exchanges, failed: { type: 'fanout' } } }],
+    ['the default exchange', define({ 'dead-letter-exchange': '', 'dead-letter-routing-key': 'billing.dlq' })],
+  ])('has no comment on %s', async (_name, change) => {
+    expect(await review(files(), files(change))).toMatchObject({ code: 0, comment: '' });
+  });
+
+  it.each<[string, Partial<Topology>]>([
+    ['a further key', { bindings: [feed, ['events', 'billing', 'order.paid.late'], toDeadLetters] }],
     [
       'a second exchange on their way',
       {
@@ -132,12 +138,6 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
         bindings: [feed, ['rest', 'billing.dlq', '']],
       },
     ],
-    ['the default exchange', define({ 'dead-letter-exchange': '', 'dead-letter-routing-key': 'billing.dlq' })],
-  ])('has no comment on %s', async (_name, change) => {
-    expect(await review(files(), files(change))).toMatchObject({ code: 0, comment: '' });
-  });
-
-  it.each<[string, Partial<Topology>]>([
     ['dead letters that last a week', deadLetters({ 'x-message-ttl': 7 * day })],
     [
       'a limit at which they wait in their source',
@@ -164,7 +164,7 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
     });
     expect(await review(files(), renamed)).toMatchObject({
       code: 0,
-      comment: expect.stringMatching(/Not judged: source .* was edited/),
+      comment: expect.stringMatching(/Not judged: the RabbitMQ binding .* was edited/),
     });
   });
 
@@ -353,7 +353,7 @@ describe('SNS and SQS', () => {
     const raw = await review(base, edit(base, main, 'endpoint =', 'raw_message_delivery = true\nendpoint ='));
     expect(raw).toMatchObject({
       code: 0,
-      comment: expect.stringMatching(/Not judged: raw_message_delivery \(.*:\d+\) was edited/),
+      comment: expect.stringMatching(/Not judged: raw_message_delivery \(.*:\d+\) was added/),
     });
     expect(await review(filter('"a", "b"'), filter('"b", "a"'))).toMatchObject({ code: 0, comment: '' });
   });

@@ -37,7 +37,6 @@ describe('an edit that is not judged', () => {
     ['sqs', ', "sqs:DeleteMessage"', '', 'statement.actions'],
     ['sqs', 'AWSLambdaSQSQueueExecutionRole', 'AWSLambdaBasicExecutionRole', 'policy_arn'],
     ['sqs', 'kms:Decrypt', 'kms:Encrypt', 'policy (infra/policy.json:1)'],
-    ['sqs', 'name = "orders"', 'name = "returns"', 'name (infra/main.tf:19)'],
     ['sqs', 'hunter2', 'hunter3', 'environment.variables.TOKEN'],
     ['sqs', '${terraform.workspace}', '${var.stage}', 'the queue (infra/main.tf:3)'],
     ['registry', 'timeout       = 30', 'timeout = 30\nreserved_concurrent_executions = 0', 'reserved_concurrent'],
@@ -111,6 +110,21 @@ describe('an edit that is not judged', () => {
     expect(comment.match(/Not judged.*/g)).toEqual([expect.stringContaining('max.message.bytes')]);
   });
 
+  it('is another topic behind a subscription', async () => {
+    const { code, comment } = await reviewEdit(['sqs', 'name = "orders"', 'name = "returns"']);
+    expect({ code, comment }).toEqual({
+      code: 0,
+      comment: expect.stringContaining('name (infra/main.tf:19) was edited'),
+    });
+  });
+
+  it('is found in a file that has none of the settings that the planner knows', async () => {
+    const job =
+      'apiVersion: batch/v1\nkind: CronJob\nmetadata: { name: reset }\nspec: { env: { KAFKA_RESET: "false" } }\n';
+    const base = { ...repositories.strimzi, 'deploy/job.yaml': job };
+    expect((await review(base, edit(base, 'deploy/job.yaml', 'false', 'true'))).comment).toContain('deploy/job.yaml:4');
+  });
+
   it('is found when two resources exchange their values', async () => {
     const base = change(sqs, 'name                      = "billing-dead"', 'name = "billing-dead"\ndelay_seconds = 5');
     const head = change(change(base, 'delay_seconds = 5', 'delay_seconds = 0'), 'delay = 0\n', 'delay = 5\n');
@@ -171,6 +185,11 @@ describe('an edit that cannot affect the service', () => {
     ['arm', 'StorageV2', 'BlobStorage'],
     ['rabbitmq', '"x-max-priority":7', '"x-max-priority":1'],
     ['rabbitmq', 'order.paid', 'order.*'],
+    [
+      'rabbitmq',
+      '"bindings":[',
+      '"bindings":[{"source":"orders","vhost":"/","destination":"billing","destination_type":"queue","routing_key":"a"},',
+    ],
     ['compose', 'billing:1', 'billing:2'],
     ['compose', 'LEVEL=info', 'LEVEL=debug'],
     ['compose', '80:80', '81:80'],
