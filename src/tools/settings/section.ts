@@ -122,6 +122,8 @@ export interface SettingsSection {
   readonly ignored?: readonly { readonly setting: string; readonly place: Place; readonly because: string }[];
   /** The prefix of the section's keys in the file, such as `debezium.source.`. */
   readonly prefix?: string | undefined;
+  /** The keys above the section's own, such as `acme.kafka.consumer`. A variable that overrides one starts with them. */
+  readonly keyPath?: string;
   /** The name of the container, if the settings are its environment variables. */
   readonly container?: string | undefined;
   /** The settings are supplied at deployment, so they override the files that are packaged with the application. */
