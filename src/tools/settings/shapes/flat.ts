@@ -120,7 +120,10 @@ function findSections(
   );
   if (!hasCandidateKey) return [];
   const sectionName = findOwnName(body) ?? name;
-  return keepBestMatches(matchKinds(body, parentPath, client, sectionName));
+  return keepBestMatches(matchKinds(body, parentPath, client, sectionName)).map((section) => ({
+    ...section,
+    keyPath: section.prefix?.endsWith('_') === true ? '' : `${parentPath}${section.prefix ?? ''}`,
+  }));
 }
 
 /**

@@ -122,13 +122,14 @@ export function findSplitKeySections(
       name: findOwnName(body) ?? name ?? groupName,
       label: (path) => labels.get(path.join('.')) ?? path.join('.'),
     });
+    const isVariable = groupLeaves.some(({ entry }) => /^[A-Z\d]+_[A-Z\d_]+$/.test(entry.key));
     const connector = textOf(findIgnoringCase(body, 'connector'));
     // Keep a declared Kafka client even if it sets nothing that is read. Skip SmallRye channels of other brokers.
     const isDeclared =
       connector?.includes('kafka') ?? section.lines.some(({ name: key }) => /^topics?$|deserializer$/.test(key));
     const isOtherBroker = !isDeclared && connector?.startsWith('smallrye-') === true;
     return isDeclared || (!isOtherBroker && section.lines.some(({ setting }) => setting !== undefined))
-      ? [section]
+      ? [{ ...section, keyPath: isVariable ? '' : prefixWords.join('.') }]
       : [];
   });
 }

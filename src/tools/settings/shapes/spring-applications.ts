@@ -274,18 +274,19 @@ export function assignLaunches(
       );
     const names = [readIdentity('spring.application.name'), container, ...aliases].flatMap((name) => name ?? []);
     const deployed = { file, names, readIdentity };
-    return { launch, named: findByName(deployed), placed: findByPlace(deployed) };
+    const isNamed = findByName({ ...deployed, names: [container ?? aliases[0] ?? ''] }) !== undefined;
+    return { launch, isNamed, named: findByName(deployed), placed: findByPlace(deployed) };
   });
   const identified = new Set(matches.flatMap(({ launch, named }) => (named && isForSpring(launch) ? named : [])));
   const assigned = new Map<Application | undefined, Launch[]>();
-  for (const { launch, named, placed } of matches) {
+  for (const { launch, isNamed, named, placed } of matches) {
     // If one container is named after the application, the others run something else.
     const isForeign = placed !== undefined && launch.container !== undefined && identified.has(placed);
     const owner = launch.disabled === undefined ? (named ?? (isForeign ? undefined : placed)) : undefined;
     // A container that shows no sign of the application may be a database or a sidecar.
     const isEvident = named !== undefined || isForSpring(launch);
     const { platform: _, ...rest } = launch;
-    append(assigned, owner, isEvident ? launch : { ...rest, missing: [] });
+    append(assigned, owner, isEvident ? { ...launch, isNamed } : { ...rest, missing: [] });
   }
   return assigned;
 }

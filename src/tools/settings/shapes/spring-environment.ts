@@ -1,6 +1,8 @@
 // Puts all property sources of a Spring Boot application into Spring's order, and resolves the value of each key.
+import { chooseEnvironment } from '../environments.ts';
 import type { UnreadSetting } from '../section.ts';
-import { isEmpty, textOf } from '../tree.ts';
+import { isEmpty, normalizeSettingName, textOf } from '../tree.ts';
+import { findPathStage } from '../variables/overrides.ts';
 import { expandSpringValue } from './placeholders.ts';
 import type { Application } from './spring-applications.ts';
 import { ConfigData } from './spring-config-data.ts';
@@ -40,6 +42,18 @@ function findPlatform(application: Application, launches: readonly Launch[]): st
   if (stated !== undefined) return textOf(stated.value)?.match(/^[\w-]+$/)?.[0];
   const platforms = new Set(launches.flatMap(({ platform }) => platform ?? []));
   return platforms.size === 1 ? [...platforms][0] : undefined;
+}
+
+/** Adds the variables that override the application's own keys, such as `ACME_MAX_WAIT` for `acme.max-wait`. */
+function bindVariables(launch: Launch, packaged: Iterable<Property>): Launch {
+  const bound = [...packaged].flatMap(({ key }): readonly Property[] => {
+    const variable = launch.variables.get(normalizeSettingName(key));
+    if (variable === undefined || key.startsWith('spring.')) return [];
+    // Dashes are either all dropped or all underscores. A dot cannot be dropped.
+    const names = [key, ...['', '_'].map((dash) => key.replaceAll('-', dash).replaceAll('.', '_').toUpperCase())];
+    return names.includes(variable.key) ? [{ ...variable, key, written: variable.key, isVariable: true }] : [];
+  });
+  return { ...launch, properties: [...mergeSources([{ properties: bound }, launch]).values()] };
 }
 
 /** Launches have no order among themselves, so each also casts doubt on the values of the others. */
@@ -92,8 +106,15 @@ export function resolveEnvironment(
     ...data.activate(profiles).listSources(),
     ...application.strays.map(({ properties }) => ({ properties, doubt: strayDoubt })),
   ];
-  const sources = [...files, ...listLaunchSources(launches, files)];
-  const [packaged, winners, lookUp] = [mergeSources(files), mergeSources(sources), createLookup(sources)];
+  const packaged = mergeSources(files);
+  // The services and stages of a company share its prefix, so any other launch only leaves the key unread.
+  const isOwn = ({ isNamed, file }: Launch): boolean => {
+    const stage = findPathStage(file, application.classPath);
+    return isNamed === true && (stage === undefined || chooseEnvironment([stage], requested).active.includes(stage));
+  };
+  const bound = launches.map((launch) => (isOwn(launch) ? bindVariables(launch, packaged.values()) : launch));
+  const sources = [...files, ...listLaunchSources(bound, files)];
+  const [winners, lookUp] = [mergeSources(sources), createLookup(sources)];
   const replaced = [
     ...files.flatMap((source) => listRepeated(source, packaged)),
     ...[...packaged].flatMap(([id, property]) => (winners.get(id)?.place === property.place ? [] : property)),

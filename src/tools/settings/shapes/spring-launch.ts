@@ -29,6 +29,8 @@ export interface Launch {
   readonly container?: string | undefined;
   /** Further names that can show which application is launched, such as that of the image. */
   readonly aliases?: readonly string[];
+  /** The workload, service or ConfigMap is named after its application. */
+  readonly isNamed?: boolean;
   /** The value of `on-cloud-platform` that matches. */
   readonly platform?: 'kubernetes' | 'none';
   /** The properties that the application receives, each from its highest source. */

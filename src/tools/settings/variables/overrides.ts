@@ -1,8 +1,18 @@
-// Finds settings that use the default of a variable although some file assigns it. Only the deployment knows whether
-// that file applies, so the assignment is reported and not used.
+// Finds the settings that a variable may override: those that use its default, and the keys that it is named after.
+// Only the deployment knows whether the assignment applies, so it is reported and not used.
 import { chooseEnvironment, findEnvironment, isStageName } from '../environments.ts';
-import type { Line, SettingsSection } from '../section.ts';
-import { at, type Node, normalizeSettingName, scalar, textOf, type VariableDefault } from '../tree.ts';
+import { findSettingByName, type Line, type SettingsSection } from '../section.ts';
+import { createDoubt } from '../shapes/spring-properties.ts';
+import {
+  at,
+  type Node,
+  normalizeSettingName,
+  type Place,
+  scalar,
+  textOf,
+  traceUnresolved,
+  type VariableDefault,
+} from '../tree.ts';
 import { type Assignment, listAssignments, listWords, removeComments } from './assignments.ts';
 import { listDefaults } from './defaults.ts';
 import { findProject, variableKinds } from './kinds.ts';
@@ -51,7 +61,7 @@ const removeRegion = (stage: string): string => stage.replace(/[-_].*/, '');
  * The deployment stage that a file's path names, such as `prod`. Directories shared with `declaring`, the file that
  * declares the variable, are ignored: a checkout under `~/dev` is not the dev stage.
  */
-function findPathStage(file: string, declaring: string): string | undefined {
+export function findPathStage(file: string, declaring: string): string | undefined {
   const shared = declaring.split('/');
   const directories = file.split('/').filter((part, index) => part !== shared[index]);
   const stage = [...directories, findEnvironment(file).name ?? ''].findLast(isStageName);
@@ -63,13 +73,12 @@ const nameProject = (project: string): string => project.split('/').at(-2) ?? ''
 /** Leaves out the files of other environments, and of other projects that have a variable of the same name. */
 function listApplicable(
   all: readonly Candidate[],
-  { kind, name, file: own }: VariableDefault,
+  { kind, name, file: own }: Pick<VariableDefault, 'kind' | 'name' | 'file'>,
   stages: readonly string[],
   { requested, isClaimed }: Repository,
+  declaring = all.flatMap(({ file, text }) => (variableKinds[kind].declares(text, name, file) ? file : [])),
 ): readonly Candidate[] {
-  const others = all
-    .flatMap(({ file, text }) => (variableKinds[kind].declares(text, name, file) ? findProject(file) : []))
-    .filter((project) => !own.startsWith(project));
+  const others = declaring.map(findProject).filter((project) => !own.startsWith(project));
   const { active, possible } = chooseEnvironment(stages, requested.filter(isStageName).map(removeRegion));
   const [projects, modules] = [new Set(others), new Set(others.map(nameProject))];
   const ownModule = nameProject(findProject(own));
@@ -86,7 +95,7 @@ function listApplicable(
  */
 function differs(
   { name, value }: Assignment,
-  { kind, path, text }: VariableDefault,
+  { kind, path, text }: Pick<VariableDefault, 'kind' | 'path' | 'text'>,
   all: readonly Assignment[],
 ): boolean {
   // Ignore a reference to a ConfigMap key if a ConfigMap's `data` assigns the variable. That entry is compared instead.
@@ -122,7 +131,7 @@ async function indexCandidates(
 ): Promise<ReadonlyMap<string, readonly Candidate[]>> {
   const index = new Map(stems.map((stem): [string, Candidate[]] => [stem, []]));
   for (const [file, text] of repository.contents) {
-    const folded = text.toLowerCase().replaceAll(/[-_]/g, '');
+    const folded = text.toLowerCase().replaceAll(/[-_.]/g, '');
     let candidate: Candidate | undefined;
     for (const [stem, found] of index) {
       if (!folded.includes(stem)) continue;
@@ -133,9 +142,45 @@ async function indexCandidates(
   return index;
 }
 
+/** The normalized start of the variables that can override the keys of a client. Empty if the keys have no prefix. */
+const findPrefix = ({ keyPath = '', kind: { part } }: SettingsSection): string =>
+  part === 'consumer' || part === 'producer' ? normalizeSettingName(keyPath) : '';
+
+const doubtVariable = createDoubt('if the application reads that variable');
+
+/** Makes each setting unresolved to which a variable gives another value, even if the file omits its key. */
+function doubtKeys(section: SettingsSection, assignments: readonly Assignment[]): SettingsSection {
+  const pattern = new RegExp(`^${findPrefix(section)}(?:properties|config)?(.+)`);
+  let { lines } = section;
+  for (const assignment of assignments) {
+    const { form, name, place, value } = assignment;
+    const key = pattern.exec(normalizeSettingName(name))?.[1] ?? '';
+    const setting = findSettingByName(section.kind, key);
+    // A key with dots is no variable, but part of a file such as that of another environment.
+    if (setting === undefined || (form === 'key' && name.includes('.'))) continue;
+    const own = lines.findLast((line) => line.setting === setting);
+    const current = { kind: 'environment', path: [], text: textOf(own?.node) } as const;
+    if (own?.override?.name === name || !differs(assignment, current, assignments)) continue;
+    const line = own ?? { setting, name: key, label: name, place };
+    const node = own?.node.kind === 'unresolved' ? own.node : doubtVariable(place, line.place);
+    lines = [...lines.filter((each) => each !== own), { ...line, node: traceUnresolved(node, [own?.node, value]) }];
+  }
+  return { ...section, lines };
+}
+
+const locate = ({ file, line }: Place, name: string): string => `${file}:${line}:${normalizeSettingName(name)}`;
+
+/** Where the values of a client are written, each with the name of the variable for its key. */
+const locateValues = (client: SettingsSection): readonly string[] =>
+  client.lines.flatMap(({ name, node }) =>
+    [node.place, (node.kind === 'scalar' && node.from) || node.place].map((at) =>
+      locate(at, findPrefix(client) + name),
+    ),
+  );
+
 const identify = ({ kind, name, file }: VariableDefault): string => `${kind} ${name} ${file}`;
 
-/** The sections, with `override` on each line whose default is assigned another value. */
+/** Sets `override` on each line whose default is assigned another value, and applies `doubtKeys` to each client. */
 export async function markOverrides(
   sections: readonly SettingsSection[],
   repository: Repository,
@@ -143,14 +188,12 @@ export async function markOverrides(
   const used = sections
     .flatMap(({ lines, otherLines = [] }) => [...lines, ...otherLines])
     .flatMap(({ node }) => listDefaults(node));
-  if (used.length === 0) return sections;
-  const candidates = await indexCandidates(
-    used.map(({ name }) => findStem(name)),
-    repository,
-  );
-  const stages = [
-    ...new Set([...repository.contents.keys()].flatMap((file) => findPathStage(file, used[0]?.file ?? '') ?? [])),
-  ];
+  const clients = sections.filter(findPrefix);
+  const first = used[0] ?? clients[0]?.place;
+  if (first === undefined) return sections;
+  const stems = [...used.map(({ name }) => findStem(name)), ...clients.map(findPrefix)];
+  const candidates = await indexCandidates(stems, repository);
+  const stages = [...new Set([...repository.contents.keys()].flatMap((file) => findPathStage(file, first.file) ?? []))];
   const found = new Map<string, { readonly assignments: readonly Assignment[]; readonly mention: Node | undefined }>();
   for (const [id, variable] of new Map(used.map((each) => [identify(each), each]))) {
     const files = listApplicable(candidates.get(findStem(variable.name)) ?? [], variable, stages, repository);
@@ -171,9 +214,22 @@ export async function markOverrides(
     }
     return line;
   };
-  return sections.map((section) => ({
-    ...section,
-    lines: section.lines.map(mark),
-    ...(section.otherLines && { otherLines: section.otherLines.map(mark) }),
-  }));
+  // A variable that was applied to the keys of one application is not for another, and is no client of its own.
+  const applied = new Set(clients.flatMap(locateValues));
+  const isApplied = ({ node, label }: Line): boolean => applied.has(locate(node.place, label.replace(/.*\./, '')));
+  return sections.flatMap((section) => {
+    const [name, read] = [findPrefix(section), section.lines.filter(({ setting }) => setting !== undefined)];
+    const marked = {
+      ...section,
+      lines: section.lines.map(mark),
+      ...(section.otherLines && { otherLines: section.otherLines.map(mark) }),
+    };
+    if (name === '') return read.length > 0 && read.every(isApplied) ? [] : marked;
+    const sharing = clients.flatMap((other) => (findPrefix(other) === name ? other.place.file : []));
+    const variable = { kind: 'environment', name, file: section.place.file } as const;
+    const assignments = listApplicable(candidates.get(name) ?? [], variable, stages, repository, sharing)
+      .flatMap((file) => file.assignments)
+      .filter((each) => !applied.has(locate(each.value.place, each.name)));
+    return doubtKeys(marked, assignments);
+  });
 }
