@@ -1,6 +1,7 @@
 import type { SettingsKind } from '../../systems/setting.ts';
 import { editDistance } from '../../units/expectation.ts';
 import type { Line, SettingsSection } from './section.ts';
+import { identifiableKinds } from './shapes/split-keys.ts';
 import { type Place, normalizeSettingName } from './tree.ts';
 
 /** A key that has no effect because it is misspelled or in the wrong place. */
@@ -45,15 +46,10 @@ export function findMisspellings(sections: readonly SettingsSection[]): readonly
 
 const keyOf = ({ file, line }: Place, label: string): string => `${file}:${line}:${label}`;
 
-const ignoredKeysByKind = new Map<SettingsKind, ReadonlySet<string>>();
-
 /** Whether a key is valid for the configured program, even if the planner does not use it. */
-function isKnown({ kind }: SettingsSection, { setting, name }: Line): boolean {
-  if (setting !== undefined) return true;
-  const ignoredKeys = ignoredKeysByKind.get(kind) ?? new Set((kind.otherKeys ?? []).map(normalizeSettingName));
-  ignoredKeysByKind.set(kind, ignoredKeys);
-  return ignoredKeys.has(normalizeSettingName(name));
-}
+const isKnown = ({ kind }: SettingsSection, { setting, name }: Line): boolean =>
+  setting !== undefined ||
+  identifiableKinds.some((each) => each.kind === kind && each.otherKeys.has(normalizeSettingName(name)));
 
 function isNear(name: string, candidate: string): boolean {
   if (Math.abs(name.length - candidate.length) > maxEditDistance || name.length > 100) return false;

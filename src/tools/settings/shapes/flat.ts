@@ -9,6 +9,7 @@ import {
   maxNestingDepth,
   entriesOf,
   findIgnoringCase,
+  mapping,
   type SettingMapping,
   walkMappings,
   type Node,
@@ -16,7 +17,7 @@ import {
   textOf,
   unresolved,
 } from '../tree.ts';
-import { readFallback } from '../variables/defaults.ts';
+import { mapScalars, readFallback } from '../variables/defaults.ts';
 import { addOwnRetries } from './own-retries.ts';
 import { substitutePlaceholders } from './placeholders.ts';
 import {
@@ -28,7 +29,7 @@ import {
 } from './split-keys.ts';
 
 /** What the caller knows about a document in addition to its contents. */
-interface DocumentContext {
+interface Context {
   /** The name for its sections, if they do not name themselves. */
   readonly name?: string | undefined;
   /** The Kafka client library to assume if the keys do not identify one. */
@@ -43,13 +44,13 @@ interface DocumentContext {
  */
 export function findFlatSections(
   document: Node,
-  { name, client: defaultClient, environment }: DocumentContext = {},
+  { name, client: defaultClient, environment }: Context = {},
 ): readonly SettingsSection[] {
   const client = identifyKafkaClient(document) ?? defaultClient;
   const resolvedDocument = expandPlaceholders(withoutSpring(document), environment ?? new Map());
   const mappingSections = dropNestedDuplicates(
     [...walkMappings(resolvedDocument)].flatMap(([body, path, place]) =>
-      findSections({ ...body, place }, path.join('.'), client, name ?? findParentName(path)),
+      findSections({ ...body, place }, path.join('.'), { client, name: name ?? findParentName(path) }),
     ),
   );
   const splitSections = findSplitKeySections(resolvedDocument, mappingSections, client, name);
@@ -63,10 +64,7 @@ const withoutSpring = (node: Node): Node =>
   node.kind === 'mapping' ? { ...node, entries: node.entries.filter(({ key }) => !isSpringKey(key)) } : node;
 
 /** Finds clients below custom prefixes of flattened keys, such as `kafka-producer-config.linger-ms`. */
-export function findPrefixedSections(
-  body: SettingMapping,
-  { client, name }: DocumentContext,
-): readonly SettingsSection[] {
+export function findPrefixedSections(body: SettingMapping, { client, name }: Context): readonly SettingsSection[] {
   const prefixes = body.entries.flatMap(({ key }) => {
     const words = key.split('.', maxNestingDepth);
     const start = words.findIndex((_word, index) =>
@@ -75,14 +73,9 @@ export function findPrefixedSections(
     return start > 0 ? [words.slice(0, start).join('.')] : [];
   });
   return [...new Set(prefixes)].flatMap((prefix) => {
-    const prefixedBody = extractPrefixedEntries(body, `${prefix}.`);
-    if (prefixedBody === undefined) return [];
-    const sections = findSections(
-      { ...prefixedBody, place: prefixedBody.entries[0]?.place ?? prefixedBody.place },
-      prefix,
-      client,
-      findParentName(prefix.split('.')) ?? name,
-    );
+    const entries = entriesOf(extractPrefixedEntries(body, `${prefix}.`));
+    const block = mapping(entries, entries[0]?.place ?? body.place);
+    const sections = findSections(block, prefix, { client, name: findParentName(prefix.split('.')) ?? name });
     return sections.filter(({ kind }) => kind.part === 'producer' || kind.part === 'consumer');
   });
 }
@@ -105,12 +98,7 @@ function dropNestedDuplicates(sections: readonly SettingsSection[]): readonly Se
 const allIdentifyingKeys = new Set(identifiableKinds.flatMap(({ identifyingKeys }) => [...identifyingKeys]));
 const allPrefixes = [...new Set(identifiableKinds.flatMap(({ kind }) => kind.prefixes ?? []))];
 
-function findSections(
-  body: SettingMapping,
-  parentPath: string,
-  client: string | undefined,
-  name: string | undefined,
-): readonly SettingsSection[] {
+function findSections(body: SettingMapping, parentPath: string, { client, name }: Context): SettingsSection[] {
   // Most mappings contain no identifying key or prefix, so skip them before trying each kind.
   const hasCandidateKey = body.entries.some(
     ({ key }) =>
@@ -119,8 +107,7 @@ function findSections(
       allPrefixes.some((prefix) => key.startsWith(prefix)),
   );
   if (!hasCandidateKey) return [];
-  const sectionName = findOwnName(body) ?? name;
-  return keepBestMatches(matchKinds(body, parentPath, client, sectionName)).map((section) => ({
+  return keepBestMatches(matchKinds(body, parentPath, { client, name: findOwnName(body) ?? name })).map((section) => ({
     ...section,
     keyPath: section.prefix?.endsWith('_') === true ? '' : `${parentPath}${section.prefix ?? ''}`,
   }));
@@ -154,36 +141,27 @@ const collectKnownNodes = ({ kind, lines }: SettingsSection): ReadonlySet<Node> 
     ),
   );
 
-function matchKinds(
-  body: SettingMapping,
-  parentPath: string,
-  client: string | undefined,
-  sectionName: string | undefined,
-): readonly SettingsSection[] {
+function matchKinds(body: SettingMapping, parentPath: string, { client, name }: Context): readonly SettingsSection[] {
   return identifiableKinds.flatMap((candidate): SettingsSection[] => {
     const { kind } = candidate;
-    const sectionParts = { client: client ?? kind.id, name: sectionName };
-    const unprefixedBody = isIdentified(body, parentPath, candidate)
-      ? dropUnrelatedBlocks(dropUnrelatedEnabledKey(body, parentPath), kind)
+    const sectionParts = { client: client ?? kind.id, name };
+    // A nested block without settings of this kind is scanned separately, so its keys would be read twice.
+    const own = body.entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key));
+    const unprefixedBody = isIdentified(own, parentPath, candidate)
+      ? dropUnrelatedEnabledKey({ ...body, entries: own }, parentPath)
       : undefined;
-    const prefix =
-      (kind.prefixes ?? []).find((each) => prefixesKnownSetting(each, body, kind)) ??
-      findDeclaringPrefix(body, candidate);
+    const prefix = findPrefix(body, candidate);
     // Combine keys with and without a prefix only for environment variables such as `KAFKA_*`, because container images
     // accept both. In a file, the keys without a prefix are used if they identify the section.
     const prefixedBody =
       prefix === undefined || (unprefixedBody !== undefined && !prefix.endsWith('_'))
         ? undefined
         : extractPrefixedEntries(body, prefix);
-    if (prefixedBody === undefined)
-      return unprefixedBody === undefined
-        ? []
-        : [
-            {
-              ...sectionOf(kind, unprefixedBody, { ...sectionParts, ids: idsOf(body) }),
-              otherLines: listNestedLines(body, kind),
-            },
-          ];
+    if (prefixedBody === undefined) {
+      if (unprefixedBody === undefined) return [];
+      const section = sectionOf(kind, unprefixedBody, { ...sectionParts, ids: idsOf(body) });
+      return [{ ...section, otherLines: listNestedLines(body, kind) }];
+    }
     const labels = new Map(prefixedBody.entries.map(({ key }) => [key, `${prefix ?? ''}${key}`]));
     const entries = [
       ...(unprefixedBody?.entries ?? []).filter(({ key }) => !key.startsWith(prefix ?? '')),
@@ -220,17 +198,16 @@ function listNestedLines(body: SettingMapping, kind: SettingsKind): SettingsSect
  * also needs either a second known key, or a setting that the planner reads and that is specific to this kind.
  */
 function isIdentified(
-  { entries }: SettingMapping,
+  entries: readonly SettingEntry[],
   parentPath: string,
   { kind, identifyingKeys, otherKeys }: IdentifiableKind,
 ): boolean {
-  const relevantEntries = entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key));
-  const names = relevantEntries.map(({ key }) => normalizeSettingName(key));
+  const names = entries.map(({ key }) => normalizeSettingName(key));
   if (!names.some((name) => identifyingKeys.has(name))) return kind === kafkaConsumerKind && joinsGroup(names);
   const knownNames = names.filter((name) => identifyingKeys.has(name) || otherKeys.has(name));
   const ambiguousKeys =
     kind.unambiguousParents?.test(parentPath) === true ? [] : (kind.ambiguousKeys ?? []).map(normalizeSettingName);
-  const specificEntries = relevantEntries.filter(({ key }) => !ambiguousKeys.includes(normalizeSettingName(key)));
+  const specificEntries = entries.filter(({ key }) => !ambiguousKeys.includes(normalizeSettingName(key)));
   return (
     knownNames.length > 1 ||
     specificEntries.some(({ key }) => findSettingByName(kind, key) !== undefined || canContainSettings(kind, key))
@@ -246,28 +223,20 @@ const joinsGroup = (names: readonly string[]): boolean =>
   names.some((name) => /^(?:bootstrapservers|metadatabrokerlist)$/.test(name)) &&
   !names.some((name) => /converter$|storage/.test(name));
 
-/** Finds the prefix of a key that declares a consumer but sets no input, such as `kafka-streams.application-id`. */
-const findDeclaringPrefix = (
-  { entries }: SettingMapping,
-  { kind, identifyingKeys }: IdentifiableKind,
-): string | undefined =>
-  (kind.part === 'consumer' ? kind.prefixes : undefined)?.find((prefix) =>
-    entries.some(
-      ({ key }) => key.startsWith(prefix) && identifyingKeys.has(normalizeSettingName(key.slice(prefix.length))),
-    ),
+/** Finds the prefix of a setting, or else of a key that declares a consumer, such as `application-id`. */
+function findPrefix({ entries }: SettingMapping, { kind, identifyingKeys }: IdentifiableKind): string | undefined {
+  const findBefore = (matches: (name: string) => boolean): string | undefined =>
+    kind.prefixes?.find((each) => entries.some(({ key }) => key.startsWith(each) && matches(key.slice(each.length))));
+  return (
+    findBefore((name) => findSettingByName(kind, name) !== undefined) ??
+    findBefore((name) => kind.part === 'consumer' && identifyingKeys.has(normalizeSettingName(name)))
   );
-
-const prefixesKnownSetting = (prefix: string, { entries }: SettingMapping, kind: SettingsKind): boolean =>
-  entries.some(({ key }) => key.startsWith(prefix) && findSettingByName(kind, key.slice(prefix.length)) !== undefined);
+}
 
 /** Expands `${name}` placeholders from the document's own keys, else the environment, else their defaults. */
 function expandPlaceholders(document: Node, environment: ReadonlyMap<string, SettingEntry>): Node {
   const documentEntries = new Map(entriesOf(document).map((entry) => [entry.key, entry]));
-  const fill = (node: Node): Node => {
-    if (node.kind === 'list') return { ...node, items: node.items.map(fill) };
-    if (node.kind === 'mapping') {
-      return { ...node, entries: node.entries.map((entry) => ({ ...entry, value: fill(entry.value) })) };
-    }
+  return mapScalars(document, (node) => {
     const text = textOf(node) ?? '';
     if (!text.includes('${') || text.length > 10_000) return node;
     return substitutePlaceholders(
@@ -288,22 +257,10 @@ function expandPlaceholders(document: Node, environment: ReadonlyMap<string, Set
       },
       /:-?/,
     );
-  };
-  return fill(document);
+  });
 }
 
 const configProviders = /^(?:file|dir|env|secrets?|config[mM]aps?|vault|aws|azure|ssm|sm|keyvault)$/;
-
-/**
- * Removes the nested blocks that hold no settings of this kind. They are scanned separately, so a key such as
- * `producer.override.acks` would otherwise be read twice.
- */
-function dropUnrelatedBlocks(body: SettingMapping, kind: SettingsKind): SettingMapping {
-  return {
-    ...body,
-    entries: body.entries.filter(({ key, value }) => value.kind !== 'mapping' || canContainSettings(kind, key)),
-  };
-}
 
 /** Whether a nested block with this key can contain settings of the kind. */
 const canContainSettings = (kind: SettingsKind, key: string): boolean =>
@@ -322,6 +279,7 @@ const idsOf = (body: SettingMapping): readonly string[] => {
 };
 
 const librdkafkaKeys = new Set(librdkafkaNames);
+const dotnetKeys = /^(?:EnableIdempotence|EnableAutoCommit|BootstrapServers|SaslMechanism)$/;
 const javaKeys = new Set([
   'key.deserializer',
   'value.deserializer',
@@ -345,17 +303,11 @@ export function identifyKafkaClient(document: Node): string | undefined {
   const keys = [...walkMappings(document)].flatMap(([body]) => body.entries.map(({ key }) => key));
   const runtime = runtimeKeys.find(([, pattern]) => keys.some((key) => pattern.test(key)));
   if (runtime !== undefined) return runtime[0];
-  for (const [body] of walkMappings(document)) {
-    for (const { key } of body.entries) {
-      const settingName = key.replace(/^(?:kafka\.)?(?:consumer|producer|common)\./, '');
-      if (javaKeys.has(settingName)) return 'java';
-      if (
-        librdkafkaKeys.has(settingName) ||
-        /^(?:EnableIdempotence|EnableAutoCommit|BootstrapServers|SaslMechanism)$/.test(key)
-      ) {
-        return 'librdkafka';
-      }
-    }
-  }
-  return undefined;
+  return keys.map(identifyLibrary).find(Boolean);
+}
+
+function identifyLibrary(key: string): string | undefined {
+  const name = key.replace(/^(?:kafka\.)?(?:consumer|producer|common)\./, '');
+  if (javaKeys.has(name)) return 'java';
+  return librdkafkaKeys.has(name) || dotnetKeys.test(key) ? 'librdkafka' : undefined;
 }

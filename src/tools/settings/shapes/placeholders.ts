@@ -51,18 +51,7 @@ export type VariableLookup = (name: string, fallback: string | undefined, depth:
  */
 export function substitutePlaceholders(text: string, place: Place, lookUp: VariableLookup, separator: RegExp): Node {
   const dependencies: (Node | undefined)[] = [];
-  const result = substitute(text, place, lookUp, separator, dependencies);
-  return traceUnresolved(result, [scalar(text, place), ...dependencies]);
-}
-
-/** Performs the expansion, and appends the value of each variable to `dependencies`. */
-function substitute(
-  text: string,
-  place: Place,
-  lookUp: VariableLookup,
-  separator: RegExp,
-  dependencies: (Node | undefined)[],
-): Node {
+  const trace = (result: Node): Node => traceUnresolved(result, [scalar(text, place), ...dependencies]);
   let currentText = text;
   let from: Place | undefined;
   const missingNames: string[] = [];
@@ -79,27 +68,23 @@ function substitute(
     const value = lookUp(name, fallback, depth);
     dependencies.push(value);
     if (value === undefined || depth === maxDepth * 2) missingNames.push(name);
-    if (value?.kind === 'unresolved') return { ...value, place };
+    if (value?.kind === 'unresolved') return trace({ ...value, place });
     if (value !== undefined && value.kind !== 'scalar')
-      return match[0] === currentText ? value : unresolved('interpolates a list or map into a string', place);
+      return match[0] === currentText ? value : trace(unresolved('interpolates a list or map into a string', place));
     if (value?.kind === 'scalar' && value.from !== undefined) from = value.from;
     const replacement = value?.kind === 'scalar' ? String(value.value) : `<${name}>`;
     if (match[0] === currentText && value?.kind === 'scalar' && !/\$\{/.test(replacement)) {
       return inheritDefaults(scalar(value.value, place, value.from), dependencies);
     }
     currentText = currentText.replace(match[0], () => replacement);
-    if (currentText.length > 10_000) return unresolved('expands to a value that is too large', place);
+    if (currentText.length > 10_000) return trace(unresolved('expands to a value that is too large', place));
   }
-  if (/\$\{/.test(currentText)) return unresolved('circular variable reference', place, missingNames);
+  if (/\$\{/.test(currentText)) return trace(unresolved('circular variable reference', place, missingNames));
   // `<name>` marks a part whose value is unknown, such as `<random.uuid>` or a missing variable.
   const markerNames = [...currentText.matchAll(/<([\w.-]+)>/g)].map(([, name = '']) => name);
-  if (missingNames.length > 0) {
-    return unresolved(`${missingNames.map(redactVariableName).join(', ')} is not set in these files`, place, [
-      ...missingNames,
-      ...markerNames,
-    ]);
-  }
-  return inheritDefaults(scalar(currentText, place, from), dependencies);
+  if (missingNames.length === 0) return inheritDefaults(scalar(currentText, place, from), dependencies);
+  const why = `${missingNames.map(redactVariableName).join(', ')} is not set in these files`;
+  return trace(unresolved(why, place, [...missingNames, ...markerNames]));
 }
 
 const stripQuotes = (text: string): string => text.replace(/^'(.*)'$|^"(.*)"$/, '$1$2');

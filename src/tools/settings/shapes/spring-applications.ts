@@ -167,18 +167,11 @@ const identityKeys = ['spring.application.name', 'spring.kafka.consumer.group-id
 const listTexts = ({ documents }: Application, key: string): readonly string[] =>
   documents.flatMap(({ find }) => textOf(find(key)?.value) ?? []).filter((text) => !/\$\{|^@/.test(text));
 
-/** A container or ConfigMap, as far as it shows which application it is for. */
-interface Deployed {
-  readonly file: string;
-  readonly names: readonly string[];
-  readonly readIdentity: (key: string) => string | undefined;
-}
-
 interface Owners {
-  /** The application that a deployment is named after, such as `orders` for `orders-worker`. */
-  readonly findByName: (deployed: Deployed) => Application | undefined;
-  /** The only application, or the one whose directory has the deployment, unless they name different services. */
-  readonly findByPlace: (deployed: Deployed) => Application | undefined;
+  /** The application that a container or ConfigMap is named after, such as `orders` for `orders-worker`. */
+  readonly findByName: (names: readonly string[]) => Application | undefined;
+  /** The only application, or the one whose directory has the file, unless they name different services. */
+  readonly findByPlace: (file: string, readIdentity: (key: string) => string | undefined) => Application | undefined;
 }
 
 function indexOwners(applications: readonly Application[]): Owners {
@@ -204,18 +197,11 @@ function indexOwners(applications: readonly Application[]): Owners {
     return list?.length === 1 ? list[0] : undefined;
   };
   return {
-    findByName: ({ names }) =>
-      pickOnly(
-        [
-          ...names,
-          ...names.flatMap((name) =>
-            listSplits(name)
-              .map(([prefix]) => prefix)
-              .toReversed(),
-          ),
-        ].map((name) => byName.get(normalizeSettingName(name))),
-      ),
-    findByPlace: ({ file, readIdentity }) => {
+    findByName: (names) => {
+      const prefixes = names.flatMap((name) => listSplits(name).toReversed()).map(([prefix]) => prefix);
+      return pickOnly([...names, ...prefixes].map((name) => byName.get(normalizeSettingName(name))));
+    },
+    findByPlace: (file, readIdentity) => {
       const folders = [...folderOf(file).matchAll(/\//g)].map(({ index }) => file.slice(0, index + 1));
       const owner = pickOnly([...folders.toReversed().map((folder) => byFolder.get(folder)), complete]);
       const isOther = (owner ? identities.get(owner) : undefined)?.some((own, index) => {
@@ -238,8 +224,7 @@ function mountConfigMaps(applications: readonly Application[]): readonly Applica
   for (const each of applications.filter(({ isDeployed, disabled }) => isDeployed && disabled === undefined)) {
     const { file = '', holder } = each.documents[0]?.origin ?? {};
     const own = [...listTexts(each, 'spring.application.name'), ...[each.name, holder].flatMap((name) => name ?? [])];
-    const deployed = { file, names: own, readIdentity: (key: string) => listTexts(each, key)[0] };
-    const owner = findByName(deployed) ?? findByPlace(deployed);
+    const owner = findByName(own) ?? findByPlace(file, (key) => listTexts(each, key)[0]);
     if (owner !== undefined) append(mounts, owner, each);
     // A ConfigMap with only the file of a profile completes another one.
     else if (holder !== undefined && each.documents.some(({ stem }) => standardNames.includes(stem)))
@@ -273,9 +258,8 @@ export function assignLaunches(
         properties.find((each) => identifyName(each.key).replaceAll('.', '') === normalizeSettingName(key))?.value,
       );
     const names = [readIdentity('spring.application.name'), container, ...aliases].flatMap((name) => name ?? []);
-    const deployed = { file, names, readIdentity };
-    const isNamed = findByName({ ...deployed, names: [container ?? aliases[0] ?? ''] }) !== undefined;
-    return { launch, isNamed, named: findByName(deployed), placed: findByPlace(deployed) };
+    const isNamed = findByName([container ?? aliases[0] ?? '']) !== undefined;
+    return { launch, isNamed, named: findByName(names), placed: findByPlace(file, readIdentity) };
   });
   const identified = new Set(matches.flatMap(({ launch, named }) => (named && isForSpring(launch) ? named : [])));
   const assigned = new Map<Application | undefined, Launch[]>();

@@ -368,8 +368,7 @@ function flagMisplaced(line: Line, property: Property | undefined, kind: Setting
   const intendedSetting = line.setting ?? findSettingByName(kind, `${name}.ms`);
   if (intendedSetting === undefined) return undefined;
   const clientName = intendedSetting.names.find((each) => each.includes('.')) ?? name;
-  const { setting: _, ...rest } = line;
-  return { ...rest, setting: undefined, belongs: `spring.kafka.${clientRole}.properties[${clientName}]` };
+  return { ...line, setting: undefined, belongs: `spring.kafka.${clientRole}.properties[${clientName}]` };
 }
 
 /** The key as reports show it: the part after `properties`, which is the Kafka client's name, or else the full path. */

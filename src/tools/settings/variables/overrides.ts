@@ -1,5 +1,6 @@
 // Finds the settings that a variable may override: those that use its default, and the keys that it is named after.
 // Only the deployment knows whether the assignment applies, so it is reported and not used.
+import { Cache } from '../cache.ts';
 import { chooseEnvironment, findEnvironment, isStageName } from '../environments.ts';
 import { findSettingByName, type Line, type SettingsSection } from '../section.ts';
 import { createDoubt } from '../shapes/spring-properties.ts';
@@ -172,13 +173,10 @@ const locate = ({ file, line }: Place, name: string): string => `${file}:${line}
 
 /** Where the values of a client are written, each with the name of the variable for its key. */
 const locateValues = (client: SettingsSection): readonly string[] =>
-  client.lines.flatMap(({ name, node }) =>
-    [node.place, (node.kind === 'scalar' && node.from) || node.place].map((at) =>
-      locate(at, findPrefix(client) + name),
-    ),
-  );
-
-const identify = ({ kind, name, file }: VariableDefault): string => `${kind} ${name} ${file}`;
+  client.lines.flatMap(({ name, place, node }) => {
+    const places = [place, node.place, (node.kind === 'scalar' && node.from) || place];
+    return places.map((each) => locate(each, findPrefix(client) + name));
+  });
 
 /** Sets `override` on each line whose default is assigned another value, and applies `doubtKeys` to each client. */
 export async function markOverrides(
@@ -194,19 +192,17 @@ export async function markOverrides(
   const stems = [...used.map(({ name }) => findStem(name)), ...clients.map(findPrefix)];
   const candidates = await indexCandidates(stems, repository);
   const stages = [...new Set([...repository.contents.keys()].flatMap((file) => findPathStage(file, first.file) ?? []))];
-  const found = new Map<string, { readonly assignments: readonly Assignment[]; readonly mention: Node | undefined }>();
-  for (const [id, variable] of new Map(used.map((each) => [identify(each), each]))) {
-    const files = listApplicable(candidates.get(findStem(variable.name)) ?? [], variable, stages, repository);
-    found.set(id, {
-      assignments: files.flatMap(({ assignments }) =>
-        assignments.filter((each) => variableKinds[variable.kind].assigns(each, variable)),
-      ),
-      mention: files.flatMap((file) => findMention(file, variable))[0],
-    });
-  }
+  const found = new Cache<{ readonly assignments: readonly Assignment[]; readonly mention: Node | undefined }>();
   const mark = (line: Line): Line => {
     for (const variable of listDefaults(line.node)) {
-      const { assignments = [], mention } = found.get(identify(variable)) ?? {};
+      const { assignments, mention } = found.get([variable.kind, variable.name, variable.file], () => {
+        const files = listApplicable(candidates.get(findStem(variable.name)) ?? [], variable, stages, repository);
+        const all = files.flatMap((file) => file.assignments);
+        return {
+          assignments: all.filter((each) => variableKinds[variable.kind].assigns(each, variable)),
+          mention: files.flatMap((file) => findMention(file, variable))[0],
+        };
+      });
       const others = assignments.filter((each) => differs(each, variable, assignments)).map(({ value }) => value);
       const place = assignments.find(({ value }) => value === others[0])?.place ?? mention?.place;
       if (place !== undefined)
@@ -229,7 +225,7 @@ export async function markOverrides(
     const variable = { kind: 'environment', name, file: section.place.file } as const;
     const assignments = listApplicable(candidates.get(name) ?? [], variable, stages, repository, sharing)
       .flatMap((file) => file.assignments)
-      .filter((each) => !applied.has(locate(each.value.place, each.name)));
+      .filter((each) => ![each, each.value].some(({ place }) => applied.has(locate(place, each.name))));
     return doubtKeys(marked, assignments);
   });
 }
