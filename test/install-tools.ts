@@ -25,7 +25,7 @@ const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
   'tools/observe/recipes': ['kcat', 'psql'],
   'tools/observe/spark': ['spark'],
   'tools/observe/trino': ['trino'],
-  'tools/settings/real-programs/helm': ['helm'],
+  'tools/settings/real-programs/helm*': ['helm'],
   'tools/settings/real-programs/spring': ['springBoot'],
   'tools/settings/real-programs/terraform': ['tofu'],
 };

@@ -172,12 +172,12 @@ export class Pipeline {
   }
 
   /** Runs the job of docs/ci/gitlab-ci.yml. */
-  async gitlab(variables: Strings = {}, branch = 'change'): Promise<Run> {
-    this.checkOut(branch);
+  async gitlab(variables: Strings = {}, branch = 'change', beforeScript: readonly string[] = []): Promise<Run> {
+    this.checkOut(branch, variables['GIT_DEPTH'] === '0' ? '--single-branch' : undefined);
     const cache = join(this.workspace, gitlabJob.cache.paths[0]);
     const saved = join(this.root, 'caches/gitlab');
     copyCache(saved, cache);
-    const exit = await runShell(gitlabJob.script.join('\n'), this.workspace, {
+    const exit = await runShell([...beforeScript, ...gitlabJob.script].join('\n'), this.workspace, {
       ...this.env,
       ...gitlabJob.variables,
       DEDUP_PLANNER_URL: pathToFileURL(this.actionPath).href,
