@@ -23,14 +23,19 @@ export interface LostSetting {
 const isSameTrace = (one: UnreadTrace, other: UnreadTrace): boolean =>
   one.setting === other.setting && one.input === other.input && (!one.isFile || one.file === other.file);
 
+/** The entries of a profile's `practices.unread` for one setting. */
+export const listUnreadEntries = ({ inputs }: Profile, name: string): ReturnType<typeof listRecords> =>
+  listRecords(inputs.get('practices.unread')?.value).filter(({ setting }) => setting === name);
+
 /**
  * Whether the baseline could not read this setting either. A saved plan has no `evidence`, so only the names in its
  * `practices.unread` can be compared.
  */
-const wasUnread = (trace: UnreadTrace, { evidence, inputs }: Profile): boolean =>
-  evidence === undefined
-    ? listRecords(inputs.get('practices.unread')?.value).some(({ setting }) => setting === trace.setting)
-    : evidence.unread.some((other) => isSameTrace(trace, other));
+const wasUnread = (trace: UnreadTrace, base: Profile): boolean =>
+  base.evidence?.unread.some((other) => isSameTrace(trace, other)) ?? listUnreadEntries(base, trace.setting).length > 0;
+
+export const listNewlyUnread = (base: Profile, head: Profile): readonly UnreadTrace[] =>
+  (head.evidence?.unread ?? []).filter((trace) => !wasUnread(trace, base));
 
 const locate = ({ setting, file, line }: Pick<UnreadTrace, 'setting' | 'file' | 'line'>): string =>
   `${setting} (${file}:${line})`;
@@ -133,7 +138,7 @@ function listMovedQueues(base: Profile, head: Profile, newlyUnread: readonly Unr
 }
 
 export function listLostSettings(base: Profile, head: Profile): readonly LostSetting[] {
-  const newlyUnread = (head.evidence?.unread ?? []).filter((trace) => !wasUnread(trace, base));
+  const newlyUnread = listNewlyUnread(base, head);
   const files = newlyUnread.filter(({ isFile, file }) => isFile && base.evidence?.files.has(file));
   // The error in a file explains why its settings are missing.
   if (files.length > 0) return files.map(({ file, line }) => ({ name: `${file}:${line}` }));

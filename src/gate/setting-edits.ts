@@ -1,10 +1,10 @@
 // Finds the edits to configuration files between the baseline profile (`base`) and the changed one (`head`). If a
 // setting takes its value from a variable, the edited line can be the variable's and not the setting's.
-import type { SettingEdit, UnseenEdit } from '../model/index.ts';
+import { adviseRendering, type SettingEdit, type UnseenEdit } from '../model/index.ts';
 import { type FileHashes, findConfigured, isUserEntered, type Profile, type ResolvedInput } from '../model/inputs.ts';
 import { listExcerpts, locateEdit, subtract, type Version } from './edit-location.ts';
 import { listInputChanges } from './input-changes.ts';
-import { listRemovedPaths } from './lost-settings.ts';
+import { listRemovedPaths, listUnreadEntries } from './lost-settings.ts';
 import { listOpenRouteEdits } from './route-edits.ts';
 import { listUnjudgedEdits, omitRepeats } from './unjudged-edits.ts';
 
@@ -51,8 +51,12 @@ export function listUnreadEdits(base: Profile, head: Profile): readonly UnseenEd
     const isSame = old.length === now.length && subtract(old, now).length === 0;
     const earlier = was.length > 0 ? was : is.flatMap(({ input = '' }) => toVersions(findConfigured(base, input)));
     const edit = isReadNow || isSame ? undefined : locateEdit(base, head, earlier, is);
-    const baseLine = edit?.line === undefined ? earlier.find(({ file }) => file === edit?.file)?.line : undefined;
-    return edit === undefined ? [] : [{ kind: 'unread', ...edit, ...(baseLine !== undefined && { baseLine }) }];
+    if (edit === undefined) return [];
+    const baseLine = edit.line === undefined ? earlier.find(({ file }) => file === edit.file)?.line : undefined;
+    const [advice] = [head, base].flatMap((side) => adviseRendering(listUnreadEntries(side, name)));
+    return [
+      { kind: 'unread', ...edit, ...(baseLine !== undefined && { baseLine }), ...(advice !== undefined && { advice }) },
+    ];
   });
 }
 

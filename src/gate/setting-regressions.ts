@@ -1,10 +1,10 @@
 // Detects changes to configuration files that are worse than the baseline although they cause no finding. Each function
 // takes the baseline and then the change, and returns text for the CI message, or nothing if there is no regression.
-import { type Protection, sanitize, summarizeRule } from '../model/index.ts';
+import { adviseRendering, type Protection, sanitize, summarizeRule } from '../model/index.ts';
 import { constants, findConfigured, isUnknown, joinFirstWords, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
-import { listLostSettings } from './lost-settings.ts';
+import { listLostSettings, listNewlyUnread, listUnreadEntries } from './lost-settings.ts';
 import { losesStep } from './route-edits.ts';
 import { shortensWindow } from './shorter-window.ts';
 
@@ -25,7 +25,11 @@ export function describeUnread(base: Protection, head: Protection): readonly str
 /** Advises setting the inputs of unreadable settings in the profile, because a stated value replaces the setting. */
 export function adviseStating(base: Protection, { profile }: Protection): readonly string[] {
   const keys = listLostSettings(base.profile, profile).flatMap(({ path }) => (path ? nameKey(path, profile) : []));
-  return keys.length === 0 ? [] : [`If you know what is deployed, state ${listSome(keys)} in the profile instead.`];
+  const entries = listNewlyUnread(base.profile, profile).flatMap(({ setting }) => listUnreadEntries(profile, setting));
+  return [
+    ...adviseRendering(entries),
+    ...(keys.length === 0 ? [] : [`If you know what is deployed, state ${listSome(keys)} in the profile instead.`]),
+  ];
 }
 
 /**

@@ -251,7 +251,13 @@ export {
 } from './tables/table.ts';
 export type { Correction, Cure } from './results/cure.ts';
 export { pinWindows } from './evaluation/pinned-windows.ts';
-export { describeUnread, sanitize, type UnreadConsequence, unreadRule } from './rules/unread-settings.ts';
+export {
+  adviseRendering,
+  describeUnread,
+  sanitize,
+  type UnreadConsequence,
+  unreadRule,
+} from './rules/unread-settings.ts';
 export { isUncleaned, keepsKeysForever } from './tables/uncleaned.ts';
 export { findDeclaredTable, findPayload } from './schema/declared-table.ts';
 export { needsConsumer } from './recommend/producer.ts';

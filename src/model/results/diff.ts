@@ -94,6 +94,7 @@ export const unseenEdit = v.object({
   input: v.exactOptional(described(text, 'The input that hides the setting.')),
   base: v.exactOptional(described(text, 'The configured value of a hidden setting in the baseline.')),
   head: v.exactOptional(described(text, 'The same in the change.')),
+  advice: v.exactOptional(described(text, 'How to make an unread setting readable.')),
 });
 
 /** A metric in both plans. */

@@ -89,6 +89,16 @@ export const sanitize = (text: string): string => text.replaceAll(/\p{C}/gu, '')
 export const nameUnread = ({ setting = '', at }: UnreadEntry): string =>
   sanitize(at === undefined ? setting : `${setting} (${at})`);
 
+/** An entry comes from a chart if it needs Helm, or if it is in a values file or may be set in one. */
+const isInChart = ({ at = '', reason = '' }: UnreadEntry): boolean =>
+  /\bHelm (?:can|default)\b|\.Values\.|(?:^|[/ ])values[^/ ]*\.ya?ml:/.test(`${at} ${reason}`);
+
+/** How to have the entries read, if one of them comes from a Helm chart. */
+export const adviseRendering = (entries: readonly UnreadEntry[]): readonly string[] =>
+  entries.some(isInChart)
+    ? ['Pass the output of helm template instead of the chart. See "Helm charts" in the manual.']
+    : [];
+
 const id = 'settings.not-read';
 const mostNamed = 3;
 
@@ -105,7 +115,7 @@ export function describeUnread(entries: readonly UnreadEntry[]): RuleResult {
     : `Check the effect on delays and acknowledgements, then ${settle}.`;
   return {
     message: sanitize(`Not read: ${names}${more}${reason === undefined ? '' : `; ${reason}`}.`),
-    advice: sanitize(advice),
+    advice: sanitize([...adviseRendering(entries), advice].join(' ')),
   };
 }
 

@@ -23,10 +23,11 @@ export function describeUnseen(edit: UnseenEdit): Remark {
     return { about: 'Not judged', text: `${setting} ${change}. Review it yourself.` };
   }
   const earlier = baseLine === undefined ? '' : ` (line ${baseLine} in the baseline)`;
+  const review = ['Review it yourself.', edit.advice ?? []].flat().join(' ');
   return kind === 'unread'
     ? {
         about,
-        text: `An edit to ${place} affects ${setting}${earlier}, which the plan cannot read. Review it yourself.`,
+        text: `An edit to ${place} affects ${setting}${earlier}, which the plan cannot read. ${review}`,
       }
     : {
         about,

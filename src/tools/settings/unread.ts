@@ -12,7 +12,7 @@ import type { Line, SettingsSection, UnreadSetting } from './section.ts';
 import { redactVariableName } from './shapes/placeholders.ts';
 import { findShortRetry } from './short-retries.ts';
 import { isEmpty, listOf, type Node, normalizeSettingName, textOf } from './tree.ts';
-import { listOtherwise } from './variables/defaults.ts';
+import { listDefaults, listOtherwise } from './variables/defaults.ts';
 
 /**
  * Whether a line is an environment variable without a messaging term in its name. All libraries of a process share its
@@ -124,7 +124,8 @@ function listOverrides(evaluation: SectionEvaluation, known: ReadonlySet<Node>):
     const { override, label, place } = line;
     const input = override && listInputs(line, evaluation, known).find((each) => affectsVerdict(section, each));
     if (override === undefined || input === undefined) return [];
-    const reason = `it may replace the default that was used for ${label} (${place.file}:${place.line})`;
+    const what = listDefaults(line.node).some(({ kind }) => kind === 'helm') ? 'Helm default' : 'default';
+    const reason = `it may replace the ${what} that was used for ${label} (${place.file}:${place.line})`;
     return [
       {
         setting: redactVariableName(override.name),
