@@ -9,9 +9,9 @@ import type { Line, SettingsSection } from '../tools/settings/section.ts';
 
 const topologyKinds = new Set(Object.values(rabbitmqTopologyKinds));
 
-/** The keys by which RabbitMQ's messages and policies are followed to their queues. */
+/** The keys by which RabbitMQ's messages are followed to their queues. */
 const topologyKeys =
-  /^(?:name|vhost|type|source|destination(?:_?type)?|routing_?key|pattern|priority|apply.?to|rabbit(?:mq)?_version)$|(?:alternate.exchange|dead.letter.routing.key)$/i;
+  /^(?:name|vhost|type|source|destination(?:_?type)?|routing_?key|rabbit(?:mq)?_version)$|(?:alternate.exchange|dead.letter.routing.key)$/i;
 
 /** The keys in a JSON string share its place, so that an unknown one would count as read with the others. */
 const isNested = ({ lines }: SettingsSection, { setting, place }: Line): boolean =>
@@ -40,6 +40,8 @@ export function indexJudgedLines(
     if (target !== undefined && target.kind.part !== 'function' && route.has(target)) return true;
     if (read.has(place) && !isNested(section, line)) return true;
     if (kind === snsSubscriptionKind) return filterKeys.test(name);
+    // A queue has the lines of the policies that are in effect.
+    if (kind === rabbitmqTopologyKinds.policy || kind === rabbitmqTopologyKinds.operatorPolicy) return true;
     if (topologyKinds.has(kind)) return topologyKeys.test(name);
     return kind.part === 'source' && (nameKeys.test(name) || /dead.letter.routing.key$/.test(name));
   };

@@ -5,6 +5,8 @@ import { matchAny, splitWords } from '../systems/delivery-keys.ts';
 const harmless = matchAny(
   // Documentation and bookkeeping.
   'tags|labels|annotations|match labels|description|display name|comments?|sid|depends on|^metadata$|api version',
+  // Credentials, which a rendered chart can generate at random.
+  '^secret$|passwords?$',
   // Observability.
   'logging|loggers?|log (?:level|format|group|config)|quarkus log|^management|metrics|tracing|otel|telemetry',
   'alarms?|alerts?|dashboard|service monitor|prometheus',

@@ -25,13 +25,8 @@ function listSections(all: readonly Alternative[], links: Links): ReadonlySet<Se
   const feeds = all.flatMap(({ part, heads: [queue] }) => (part === 'source' && queue ? listFeeds(queue, links) : []));
   const sections = new Set([...sectionsIn(all.filter(({ part }) => part !== 'store')), ...feeds]);
   for (const section of sections) {
-    const steps = ['exchange', 'retry', 'dead-letter step'].flatMap((relation) => links.targets(section, relation));
-    // A queue has the lines of the policies that are in effect.
-    const places = new Set(section.lines.map(({ place }) => place));
-    const policies = links
-      .targets(section, 'policy')
-      .filter(({ lines }) => lines.some(({ place }) => places.has(place)));
-    for (const each of [...links.referrers(section, 'access'), ...steps, ...policies]) sections.add(each);
+    const steps = ['exchange', 'policy', 'retry', 'dead-letter step'].flatMap((each) => links.targets(section, each));
+    for (const each of [...links.referrers(section, 'access'), ...steps]) sections.add(each);
   }
   return sections;
 }

@@ -4,7 +4,7 @@ import {
   at,
   maxNestingDepth,
   entriesOf,
-  folderOf,
+  groupByFolder,
   type Node,
   rejectFile,
   type SettingEntry,
@@ -69,12 +69,7 @@ export function indexModules(
   documents: readonly TextDocument[],
   resolveSource: SourceResolver,
 ): ReadonlyMap<string, TerraformModule> {
-  const folders = new Map<string, TextDocument[]>();
-  for (const document of documents) {
-    const own = folders.get(folderOf(document.file)) ?? [];
-    own.push(document);
-    folders.set(folderOf(document.file), own);
-  }
+  const folders = groupByFolder(documents);
   const modules = new Map<string, TerraformModule>();
   // The number of levels of module calls below each module.
   const heights = new Map<TerraformModule, number>();
