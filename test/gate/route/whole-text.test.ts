@@ -2,8 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { folderWith } from '../../cli/folder.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { below, edit, type Files, review } from '../laws/pull-request.ts';
-import * as repositories from './repositories.ts';
+import * as all from './repositories.ts';
 
+const repositories = { ...all };
 const { sqs, remoteModule, serviceBus } = repositories;
 
 type Edit = readonly [repository: keyof typeof repositories, from: string, to: string];

@@ -80,7 +80,7 @@ function listPermissions(queue: SettingsSection, links: Links): readonly RouteSt
 function readOwnName(section: SettingsSection): QueueName {
   const { block, name = '', keyCase } = section;
   const line = pickLines(section, nameKeys).at(-1);
-  if (line !== undefined) return [...splitText(line.node), /prefix$/.test(line.name) ? generatedSuffix : ''];
+  if (line !== undefined) return [...splitText(line.node), line.name.endsWith('prefix') ? generatedSuffix : ''];
   // CloudFormation derives a name from the logical ID, and a Kubernetes operator takes that of the resource.
   return [block ? '' : name, keyCase ? generatedSuffix : ''];
 }
