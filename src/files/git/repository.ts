@@ -34,6 +34,17 @@ const offline = { GIT_NO_LAZY_FETCH: '1', GIT_ALLOW_PROTOCOL: '' };
 /** Git sets these for a hook. They describe the outer repository, and must not apply to its submodules. */
 const locationVariables = /^GIT_(?:DIR|WORK_TREE|COMMON_DIR|OBJECT_DIRECTORY|INDEX_FILE)$/;
 
+/**
+ * In a linked worktree, git gives a hook GIT_DIR but no GIT_WORK_TREE. Any directory would then count as the top of the
+ * working tree, so GIT_DIR is kept only if git finds no repository without it.
+ */
+function preferDiscovery(directory: string, env: Environment): Environment {
+  const { GIT_DIR: named, ...others } = env;
+  if (named === undefined || env['GIT_WORK_TREE'] !== undefined) return env;
+  const { status } = spawnSync('git', ['-C', directory, 'rev-parse', '--git-dir'], { env: others, windowsHide: true });
+  return status === 0 ? others : env;
+}
+
 export class GitRepository {
   readonly #directory: string;
   readonly #env: Environment;
@@ -41,7 +52,7 @@ export class GitRepository {
   /** @param directory any directory in the working tree */
   constructor(directory: string, env: Environment) {
     this.#directory = directory;
-    this.#env = env;
+    this.#env = preferDiscovery(directory, env);
   }
 
   openSubmodule(directory: string): GitRepository {
