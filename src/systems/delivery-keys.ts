@@ -1,5 +1,6 @@
 // Guesses from the words in its name whether a configuration key that the planner does not know can affect delivery.
 import type { UnreadConsequence } from '../model/index.ts';
+import { isBareNumber, parseQuantity, SECONDS } from '../units/index.ts';
 import type { SettingInput, SettingsKind } from './setting.ts';
 
 /** `maxRetryCount`, `MAX_RETRY_COUNT` and `max.retry-count` are all `max retry count`. */
@@ -47,6 +48,12 @@ const harmless = matchAny(
 /** The broker-wide keys that affect a consumer. Others are ignored: brokers have hundreds of internal timeouts. */
 const ofServers = matchAny('log cleanup policy|default retention time|subscription expiration time|message ttl');
 
+/** Whether a duration is a year or more. The unit of a bare number depends on the product, so it may be short. */
+function outlastsAnyOutage(value = ''): boolean {
+  const duration = parseQuantity(value, 's');
+  return !isBareNumber(value) && duration.ok && duration.value >= 365 * SECONDS.day;
+}
+
 /** The input that an unknown key may affect, and that the user can state instead. Undefined if the key is harmless. */
 export function findAffectedInput(
   kind: SettingsKind,
@@ -68,7 +75,7 @@ export function findAffectedInput(
       return kind.part === 'outbox' ? 'outbox.outage' : 'horizons.producerRetry';
     return retention.test(words) ? 'horizons.replay' : acknowledgement.test(words) ? 'practices.acks' : undefined;
   }
-  if (idleExpiry.test(words)) return isOff ? undefined : 'horizons.outage';
+  if (idleExpiry.test(words)) return isOff || outlastsAnyOutage(value) ? undefined : 'horizons.outage';
   if (retries.test(words)) return isOff ? undefined : 'horizons.redelivery';
   if (retention.test(words)) return deadLetters.test(words) ? 'horizons.deadLetter' : 'horizons.replay';
   if (timeouts.test(words)) return 'horizons.redelivery';
