@@ -2,6 +2,7 @@ import { isOpen } from '../inputs/profile.ts';
 import { type Finding, levels } from '../results/finding.ts';
 import { judgeRule } from '../rules/assumptions.ts';
 import { findRisk, isHarmlessNote, isOfRule } from '../rules/catalogue.ts';
+import { deadlineRules } from '../rules/deadlines.ts';
 import { rules } from '../rules/index.ts';
 import type { Rule, RuleContext } from '../rules/rule.ts';
 import { type Judged } from '../rules/scope.ts';
@@ -41,6 +42,9 @@ function countDuplicates({ fix, figures }: Finding, { value }: RuleContext): num
   return Math.max(0, ...figures.filter((id) => perDay.test(id)).map((id) => value(id) ?? 0));
 }
 
+/** The rules about duplicates that need not declare a risk. */
+const duplicateRules = [...lateDuplicateRules, ...deadlineRules.map(({ id }) => id)];
+
 /**
  * The sort key of a finding; higher values come first. All notes have the same key, so they keep the order of the
  * rules. The last element puts the main finding first among those that one fix removes.
@@ -52,7 +56,7 @@ const computeSortKey = (finding: Finding, context: RuleContext): readonly number
         levels.indexOf(finding.level),
         Number(finding.basis === 'stated'),
         countDuplicates(finding, context),
-        Number(findRisk(finding.rule) !== undefined || isOfRule(finding, ...lateDuplicateRules)),
+        Number(findRisk(finding.rule) !== undefined || isOfRule(finding, ...duplicateRules)),
         Number(finding.fix?.rules[0] === finding.rule),
       ];
 

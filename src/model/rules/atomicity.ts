@@ -85,6 +85,7 @@ export const atomicityRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A detected duplicate is not acknowledged.',
     why: 'The broker redelivers it up to the delivery limit, and the dead-letter queue fills with completed messages.',
+    risk: 'repeated-retries',
     applies: ({ profile }) => readOptionalChoice(profile, 'practices.duplicates') === 'rejected',
     message:
       'Detected duplicates ({duplicates.total}) are not acknowledged, so each is redelivered until it is dead-lettered.',

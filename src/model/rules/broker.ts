@@ -67,6 +67,7 @@ export const brokerRules: readonly Rule[] = [
     level: 'warning',
     when: 'The peak exceeds the write quota of the stated shards.',
     why: 'The stream rejects the excess, which is lost when the producer stops retrying.',
+    risk: 'throttled-writes',
     describe: ({ problem }) => ({
       message: `Writes are throttled: ${problem}. This assumes one message per record.`,
       figures: ['traffic.peakPerSecond'],

@@ -169,6 +169,7 @@ export const clientSettingsRules: readonly SettingsRule[] = [
     needsConsumer: true,
     when: `The session timeout is shorter than ${heartbeatsPerSession} heartbeat intervals, or outside the range that brokers accept.`,
     why: 'One missed heartbeat can evict a healthy consumer and cause redeliveries. The broker rejects a timeout outside its range.',
+    risk: 'dropped-consumer',
     check: ({ profile }) => {
       const session = quantity(profile, 'consumer.sessionTimeout');
       const heartbeat = quantity(profile, 'consumer.heartbeat');

@@ -31,6 +31,7 @@ export const deadlineRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Processing takes longer than the visibility timeout (ack deadline, lock duration). It is a warning if only slow messages do, and their late acknowledgement counts or a dedup key in the transaction stops the second delivery.',
     why: 'The broker redelivers the message while the first consumer is still processing it.',
+    risk: 'early-redelivery',
     describe: describeDeadline('Set the timeout above the longest processing time, or extend it during processing.'),
   }),
   reportCheck({
@@ -63,6 +64,7 @@ export const deadlineRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Processing takes longer than the shutdown timeout.',
     why: 'Each deployment kills running handlers, and their messages are delivered again.',
+    risk: 'killed-handler',
     describe: describeDeadline('Set the shutdown timeout above the longest processing time.'),
   }),
   reportCheck({
@@ -89,6 +91,7 @@ export const deadlineRules: readonly Rule[] = [
     needsConsumer: true,
     when: `The visibility timeout is less than the function timeout plus the batching window. Below ${leaseOverFunction} times the function timeout, it is a warning on SQS.`,
     why: 'Throttling, retries and batching use up the visibility timeout, so a message can be redelivered while the function is still processing it.',
+    risk: 'early-redelivery',
     describe: describeDeadline(
       `Set the visibility timeout to at least ${leaseOverFunction} times the function timeout, plus the batching window, or renew it for as long as the handler may run.`,
     ),
@@ -118,6 +121,7 @@ export const deadlineRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Handler errors retry a whole batch, repeat an effect without a retry limit, or return a message to a queue that has no delivery limit.',
     why: 'Each retry repeats effects that had already happened, and takes time from new messages.',
+    risk: 'repeated-retries',
     check: (context) => {
       const read = readerOf(context);
       const repeats = retriesBatch(context.profile) || read('retry.limit') === Infinity;

@@ -114,6 +114,7 @@ export const dedupTableRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A dead letter can be redriven after the short dedup window, and the store cannot retain its key until then.',
     why: 'If a resend of the message was applied in the meantime, the redrive applies it again. A partitioned table rejects the redrive.',
+    risk: 'late-redrive',
     check: withDedupTableWindow(
       ({ value }) => value('horizon.deadLetter') !== undefined,
       ({ delays }, context) => {

@@ -44,6 +44,7 @@ export const leaseRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A message reaches its delivery limit before processing finishes.',
     why: 'Every delivery is processed, yet the broker treats the message as failed.',
+    risk: 'early-redelivery',
     applies: ({ value }) => value('lease.deadLetteredPerDay') !== undefined,
     message:
       'Processing outlasts all {source.deliveries} allowed deliveries. {lease.deadLetteredPerDay} are processed that many times and still dropped or dead-lettered.',
@@ -97,6 +98,7 @@ export const leaseRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'Processing a full prefetch buffer takes longer than the visibility timeout.',
     why: 'The timeout starts on delivery, so messages expire while they wait in the client.',
+    risk: 'early-redelivery',
     describe: (_excess, context) => {
       const { profile } = context;
       const held = bufferOf(profile);
@@ -131,6 +133,7 @@ export const leaseRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'A slow message exceeds the visibility timeout while others wait behind it in the prefetch buffer.',
     why: 'The waiting messages also time out and are redelivered.',
+    risk: 'early-redelivery',
     check: (context) => {
       const { profile, value } = context;
       const prefetch = quantity(profile, 'consumer.prefetch') ?? 0;
@@ -151,6 +154,7 @@ export const leaseRules: readonly Rule[] = [
     needsConsumer: true,
     when: 'The renewal interval is at least as long as the visibility timeout.',
     why: 'The message is redelivered before the first renewal.',
+    risk: 'early-redelivery',
     applies: ({ profile }) => {
       const every = quantity(profile, 'consumer.renewEvery');
       const lease = quantity(profile, 'source.lease');

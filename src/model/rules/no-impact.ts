@@ -7,32 +7,30 @@ import type { RiskId } from './risks.ts';
  * service. They keep their level even with an impact of `none`.
  */
 const stopsService: ReadonlySet<RuleId> = new Set<RuleId>([
+  'broker.shard-quota',
   'claim.shorter-than-work',
   'consumer.poison-batch-repeats',
+  'consumer.session-timeout',
+  'inbox.duplicate-not-acknowledged',
   'inbox.key-without-handler',
+  'lease.applied-and-given-up',
+  'lease.shorter-than-work',
   'outbox.slot-lost',
   'producer.acks-with-idempotence',
   'producer.too-many-in-flight',
   'progress.unbounded-retries',
+  'transaction.random-id',
 ]);
 
 /**
  * Rules that declare no `risk`, although their only consequence is repeated or lost messages. They need none, because
- * the comparison with a baseline examines windows and delays directly.
+ * they always fail, only say what is unknown, or concern windows and delays, which the gate compares directly.
  */
 const repeatsOrLoses: ReadonlySet<RuleId> = new Set<RuleId>([
-  'broker.exactly-once-short-deadline',
-  'consumer.errors-repeat-work',
-  'consumer.shutdown-below-work',
   'inputs.state-window',
-  'lease.below-function',
   'lease.below-time-limit',
-  'lease.buffer-outlives-lease',
   'lease.not-read',
-  'lease.renewal-too-late',
-  'lease.slow-blocks-buffer',
   'observed.unexplained',
-  'outbox.no-claim',
   'provider.no-key',
   'reliance.call-outside-the-inbox',
   'reliance.offsets-not-comparable',
@@ -41,7 +39,6 @@ const repeatsOrLoses: ReadonlySet<RuleId> = new Set<RuleId>([
   'window.count-limit-first',
   'window.eviction-first',
   'window.not-covered',
-  'window.redrive-not-covered',
   'window.resend-delay-unknown',
   'window.resend-not-covered',
   'window.retention-first',

@@ -118,6 +118,7 @@ export const outboxRules: readonly Rule[] = [
     level: 'warning',
     when: 'Several relays read the same rows without locking them.',
     why: 'Every relay can publish every event, even without a crash.',
+    risk: 'stored-twice',
     check: (context) => {
       const { profile, value } = context;
       if (readOptionalChoice(profile, 'outbox.claim') !== 'none' || quantity(profile, 'outbox.relays') === 1)

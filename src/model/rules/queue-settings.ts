@@ -67,6 +67,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'Exactly-once delivery is enabled with an ack deadline below one minute.',
     why: 'The broker rejects a late acknowledgement and redelivers the processed message.',
+    risk: 'early-redelivery',
     applies: ({ profile }) => {
       const lease = quantity(profile, 'source.lease');
       return hasTrait(profile, 'source', 'exactly-once-pull') && lease !== undefined && lease < shortestExactlyOnce;
@@ -93,6 +94,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'info',
     when: 'The subscription retains acknowledged messages. It is a warning if they outlast a stated window, unless the profile limits replays.',
     why: 'Seeking to an earlier time redelivers them.',
+    risk: 'replayed-seek',
     check: ({ profile, value, choice }) =>
       flag(profile, 'source.retainsAcknowledged') === true
         ? {
@@ -251,6 +253,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
     level: 'warning',
     when: 'The consumer timeout is below five minutes.',
     why: "The broker checks it only once a minute, and requeues all of the consumer's unacknowledged messages when it expires.",
+    risk: 'dropped-consumer',
     applies: ({ profile }) => (quantity(profile, 'source.consumerTimeout') ?? Infinity) < shortestConsumerTimeout,
     message:
       "{subject source.consumerTimeout} is {source.consumerTimeout}. When it expires, the broker requeues all of the consumer's unacknowledged messages.",

@@ -8,7 +8,7 @@ export interface RiskDeclaration {
   readonly text: string;
   /** The metric that counts the lost or repeated messages, per day or per incident. */
   readonly count?: FigureId;
-  /** The risk arises only in a rare incident, such as a long outage, so the design's guarantee otherwise holds. */
+  /** The risk arises only in an incident, such as a long outage or a timeout, so the guarantee otherwise holds. */
   readonly isIncident?: true;
   /** The ids of broader risks that include this one. A change from a broader risk to this one is an improvement. */
   readonly partOf?: readonly string[];
@@ -39,8 +39,18 @@ const declared = {
     limitedBy: ['source.deadLetterRetention', 'source.deadLetterCount', 'source.deadLetterBytes'],
   },
   'deliberate-resends': { text: 'deliberate resends are dropped' },
+  'dropped-consumer': {
+    text: 'a timeout can drop a healthy consumer, whose messages are then redelivered',
+    isIncident: true,
+    limitedBy: ['source.consumerTimeout', 'consumer.sessionTimeout'],
+  },
   'dual-write': { text: 'a crash separates an event from its change' },
   'early-commit': { text: 'a crash can skip a record that is not processed yet' },
+  'early-redelivery': {
+    text: 'a message can be redelivered while it is still being processed',
+    isIncident: true,
+    limitedBy: ['source.lease'],
+  },
   'endless-retries': { text: 'unlimited retries outlast the window', isIncident: true },
   eviction: { text: 'the store evicts keys' },
   'failover-loses': { text: 'a failover of the database loses acknowledged messages', isIncident: true },
@@ -54,7 +64,13 @@ const declared = {
   'interrupted-claim': { text: 'a crash can repeat an effect', count: 'claim.repeatedPerDay' },
   'key-not-unique': { text: 'the table accepts a key twice' },
   'key-partly-unique': { text: 'the table accepts some keys twice' },
+  'killed-handler': {
+    text: 'a deployment kills handlers, whose messages are then redelivered',
+    isIncident: true,
+    limitedBy: ['consumer.shutdownTimeout'],
+  },
   'late-key': { text: 'a crash repeats effects that have no key yet', count: 'duplicates.hop2' },
+  'late-redrive': { text: 'a redrive can apply a resent message again', isIncident: true },
   'lost-offsets': {
     text: 'a consumer without its offsets skips or repeats records',
     isIncident: true,
@@ -92,8 +108,10 @@ const declared = {
   },
   'repeated-call': { text: 'a duplicate repeats its call once the key has expired' },
   'repeated-output': { text: 'the stream processor can repeat its output' },
+  'repeated-retries': { text: 'retries repeat messages that were already processed', isIncident: true },
   'repeated-write': { text: 'a crash can repeat the write', partOf: ['second-effect'] },
   'replayed-log': { text: 'an offset reset applies old records again', isIncident: true },
+  'replayed-seek': { text: 'a seek can redeliver messages whose keys have expired', isIncident: true },
   'retention-ends': { text: 'an outage outlasts the retention', count: 'retention.lostByOutage', isIncident: true },
   'second-effect': { text: 'the second effect is repeated or lost', count: 'duplicates.total' },
   'sender-gives-up': { text: "an outage outlasts the sender's retries", count: 'loss.outage', isIncident: true },
@@ -106,6 +124,7 @@ const declared = {
     limitedBy: ['producer.brokerWindow', 'producer.brokerCountLimit', 'source.producerIdExpiration'],
   },
   'stuck-claim': { text: 'the claim of a crashed worker outlasts every redelivery' },
+  'throttled-writes': { text: 'the stream rejects writes', isIncident: true, limitedBy: ['source.partitions'] },
   'transaction-timeout': {
     text: 'an outage outlasts the transaction timeout',
     isIncident: true,

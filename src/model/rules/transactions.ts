@@ -130,6 +130,7 @@ export const transactionRules: readonly Rule[] = [
     level: 'warning',
     when: 'The transactional id changes at every start.',
     why: 'The previous instance is not fenced, and its open transaction blocks read_committed consumers until it times out.',
+    risk: 'unfenced-producer',
     check: ({ profile }) => {
       if (readOptionalChoice(profile, 'practices.transactionalId') !== 'random-per-start') return undefined;
       const timeout =

@@ -8,13 +8,19 @@ import { settingsRuleCases } from './settings-cases.ts';
 
 /** What each does besides repeating or losing single messages. */
 const stillProblems: Readonly<Record<string, string>> = {
+  'broker.shard-quota': 'the producer is throttled',
   'claim.shorter-than-work': 'several workers run every message',
   'consumer.poison-batch-repeats': 'a poison record blocks its shard',
+  'consumer.session-timeout': 'the broker can reject the consumer',
+  'inbox.duplicate-not-acknowledged': 'the dead-letter queue fills with completed messages',
   'inbox.key-without-handler': 'all handlers but one never run',
+  'lease.applied-and-given-up': 'every message is processed several times',
+  'lease.shorter-than-work': 'every message is processed several times',
   'outbox.slot-lost': 'the connector can fail for good',
   'producer.acks-with-idempotence': 'the client fails to start',
   'producer.too-many-in-flight': 'the client fails to start',
   'progress.unbounded-retries': 'retries add load during an incident',
+  'transaction.random-id': 'an open transaction blocks consumers',
 };
 
 // A producer alone ignores the impact.
