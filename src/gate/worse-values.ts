@@ -69,6 +69,25 @@ function compareDeadLetterRetention(base: Profile, head: Profile): readonly stri
     : [];
 }
 
+const replication: readonly InputPath[] = ['source.replicas', 'source.inSyncReplicas', 'source.stateReplicas'];
+
+/**
+ * A single broker is common in development, and so no finding. But a service whose records had several copies depends
+ * on them. The replication factor and the in-sync replicas are 1 if the files no longer set them.
+ */
+const compareCopies = (base: Profile, head: Profile): readonly string[] =>
+  replication
+    .filter((path) => isStated(base, path) && readLimit(base, path) > 1)
+    .flatMap((path) => {
+      const copies = readLimit(head, path);
+      const origin = base.inputs.get(path)?.origin;
+      if (copies === Infinity && origin?.kind === 'setting' && path !== 'source.stateReplicas')
+        return `${origin.setting} is no longer set and defaults to 1`;
+      return copies === 1 ? compareLimit(base, head, path) : [];
+    })
+    .slice(0, 1)
+    .map((change) => `${change}, so a broker failure can lose messages`);
+
 /** A safeguard whose absence is common, and so no finding, but on which a service that had it can depend. */
 interface Safeguard {
   readonly path: InputPath;
@@ -127,4 +146,5 @@ const listLostSafeguards = (base: Profile, head: Profile): readonly string[] =>
 export const compareValues = ({ profile: base }: Protection, { profile: head }: Protection): readonly string[] => [
   ...listLostSafeguards(base, head),
   ...compareDeadLetterRetention(base, head),
+  ...compareCopies(base, head),
 ];

@@ -1,5 +1,5 @@
 import { printEstimate } from '../../units/index.ts';
-import { readOptionalChoice, flag, isFromSystem, quantity, subjectOf } from '../inputs/profile.ts';
+import { readOptionalChoice, flag, isFromSystem, nameOf, quantity, subjectOf } from '../inputs/profile.ts';
 import { ifOffsetsStored, ifReplayRemoved, ifRetriesRemoved } from './harmless.ts';
 import type { SettingsRule } from './rule.ts';
 
@@ -10,18 +10,26 @@ export const brokerSettingsRules: readonly SettingsRule[] = [
   {
     id: 'broker.one-replica-in-sync',
     level: 'failure',
-    when: `The broker has min.insync.replicas=1 although the replication factor is ${fewestReplicas} or more.`,
+    when: 'The broker has min.insync.replicas=1, or sets it with a replication factor of 1.',
     why: 'Even with acks=all, a write may exist on only one broker. If it fails, the record is lost, along with the sequence numbers that detect retries.',
     risk: 'broker-failure',
-    applies: ({ profile }) => {
-      const replicas = quantity(profile, 'source.replicas');
-      return quantity(profile, 'source.inSyncReplicas') === 1 && replicas !== undefined && replicas >= fewestReplicas;
+    check: ({ profile }) => {
+      const [inSync, replicas] = [quantity(profile, 'source.inSyncReplicas'), quantity(profile, 'source.replicas')];
+      if (inSync === undefined || (inSync > 1 && replicas !== 1)) return undefined;
+      const factor =
+        replicas === undefined
+          ? ''
+          : ` with a replication factor of {source.replicas} (${nameOf(profile, 'source.replicas')})`;
+      return {
+        message: `${subjectOf(profile, 'source.inSyncReplicas')} is {source.inSyncReplicas}${factor}, so an acknowledged write may exist on only one broker.`,
+        inputs: ['source.inSyncReplicas', 'source.replicas'],
+        fix: {
+          ...(inSync < 2 && { 'source.inSyncReplicas': 2 }),
+          ...(replicas !== undefined && replicas < fewestReplicas && { 'source.replicas': fewestReplicas }),
+        },
+        advice: `Use min.insync.replicas=2 with a replication factor of ${fewestReplicas}.`,
+      };
     },
-    message:
-      '{subject source.inSyncReplicas} is 1 with a replication factor of {source.replicas} ({name source.replicas}), so an acknowledged write may exist on only one broker.',
-    inputs: ['source.inSyncReplicas', 'source.replicas'],
-    fix: { 'source.inSyncReplicas': 2 },
-    advice: 'Use min.insync.replicas=2 with a replication factor of 3.',
   },
   {
     id: 'broker.unclean-election',

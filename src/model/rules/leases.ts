@@ -3,7 +3,7 @@ import { choosePrefetch } from '../capacity/corrections.ts';
 import { bufferOf } from '../delivery/deliveries.ts';
 import { lateCounts, neverSettles } from '../delivery/leases.ts';
 import { redeliversWithoutEnd } from '../delivery/redelivery.ts';
-import { type Profile, quantity } from '../inputs/profile.ts';
+import { isStated, type Profile, quantity } from '../inputs/profile.ts';
 import { findNativeSetting, markAssumed, nameSetting } from '../inputs/setting-names.ts';
 import { reportCheck } from './report-check.ts';
 import { includeIfKnown, type Rule } from './rule.ts';
@@ -137,10 +137,12 @@ export const leaseRules: readonly Rule[] = [
     check: (context) => {
       const { profile, value } = context;
       const prefetch = quantity(profile, 'consumer.prefetch') ?? 0;
-      const waits = prefetch > (quantity(profile, 'consumer.concurrency') ?? 1);
+      // For some clients, a prefetch of 0 is no limit.
+      const held = prefetch === 0 && isStated(profile, 'consumer.prefetch') ? bufferOf(profile) : prefetch;
+      const waits = held > (quantity(profile, 'consumer.concurrency') ?? 1);
       return waits && profile.inputs.has('consumer.slowTime') && (value('lease.overlap') ?? 0) > 0
         ? {
-            message: `A message that takes {consumer.slowTime} blocks the prefetch buffer of {consumer.prefetch}, so the waiting messages also time out${includeIfKnown(context, 'duplicates.leaseExpiry', '. The estimate of {duplicates.leaseExpiry} is a lower bound')}.`,
+            message: `A message that takes {consumer.slowTime} blocks the prefetch buffer${prefetch > 0 ? ' of {consumer.prefetch}' : ''}, so the waiting messages also time out${includeIfKnown(context, 'duplicates.leaseExpiry', '. The estimate of {duplicates.leaseExpiry} is a lower bound')}.`,
             figures: value('duplicates.leaseExpiry') === undefined ? ['lease.overlap'] : ['duplicates.leaseExpiry'],
             inputs: ['source.lease', 'consumer.prefetch'],
             advice: 'Prefetch one message per handler, or route slow messages to a separate queue.',

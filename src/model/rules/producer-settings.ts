@@ -177,7 +177,9 @@ export const producerSettingsRules: readonly SettingsRule[] = [
       // A delivery timeout that is too short for one request is reported by `producer.delivery-below-request` instead.
       const allowsOneRequest =
         delivery !== undefined && delivery >= request + (quantity(profile, 'producer.linger') ?? 0);
-      return retries !== undefined && retries > 0 && allowsOneRequest && retries * maxBackoffSeconds < delivery;
+      // `producer.no-client-retries` reports this case.
+      if (retries === 0 && flag(profile, 'producer.idempotent') === false) return false;
+      return retries !== undefined && allowsOneRequest && retries * maxBackoffSeconds < delivery;
     },
     message:
       '{subject producer.clientRetries} is {producer.clientRetries}, so immediate errors exhaust the retries well before the timeout of {horizons.producerRetry} ({name horizons.producerRetry}). Application-level resends can then be stored twice.',
