@@ -3,6 +3,7 @@
 import {
   applies,
   findConfigured,
+  isDeployed,
   isOmitted,
   isUserEntered,
   isUnlimited,
@@ -18,6 +19,8 @@ export interface LostSetting {
   readonly path?: string;
   /** The name and location of the setting, for a message. */
   readonly name: string;
+  /** The baseline did not have this setting. It knew the input from another setting, or from a default. */
+  readonly isNew?: true;
 }
 
 const isSameTrace = (one: UnreadTrace, other: UnreadTrace): boolean =>
@@ -42,7 +45,10 @@ const locate = ({ setting, file, line }: Pick<UnreadTrace, 'setting' | 'file' | 
 
 const describeInput = ({ path, origin }: ResolvedInput): LostSetting => ({
   path,
-  name: origin.kind === 'setting' ? `${origin.setting} in ${origin.file}` : path,
+  name:
+    origin.kind === 'setting'
+      ? `${origin.isDefault ? 'the default of ' : ''}${origin.setting} in ${origin.file}`
+      : path,
 });
 
 /** The inputs read from a setting or a table definition, as opposed to those inferred from the type of a resource. */
@@ -54,21 +60,30 @@ const listRead = ({ inputs }: Profile): readonly ResolvedInput[] =>
 const findFile = ({ origin }: ResolvedInput): string => (origin.kind === 'setting' ? origin.file : '');
 
 /**
- * The settings that are still in the files, but whose value can no longer be resolved. The baseline knew a value if the
- * setting was set there, or left at its default.
+ * Whether the baseline knew what is deployed. The default of a client's setting does not show that, because code or a
+ * variable often sets it. The default of a queue or topic does, if the files declare it.
  */
+function wasKnown({ inputs, evidence }: Profile, path: string, file: string): boolean {
+  const input = inputs.get(path);
+  if (input?.origin.kind !== 'system') return input !== undefined && isDeployed(input);
+  return path.startsWith('source.') && evidence?.hasSource === true && evidence.files.has(file);
+}
+
+/** The settings that are in the files but cannot be resolved, where the baseline knew the deployed value. */
 function listUnresolved(base: Profile, head: Profile, newlyUnread: readonly UnreadTrace[]): readonly LostSetting[] {
+  const written = [...base.inputs.values()].filter((input) => !isOmitted(input));
   return newlyUnread.flatMap((trace) => {
     const { input: path, setting, file } = trace;
-    if (path === undefined) return [];
-    const kind = base.inputs.get(path)?.origin.kind;
-    // Also match by the name of the setting, because a value such as "no limit" sets a different input than a number.
-    const hadSetting = [...base.inputs.values()].some(
+    if (path === undefined || isUserEntered(head.inputs.get(path))) return [];
+    // Match by the name of the setting, because a value such as "no limit" sets a different input than a number.
+    const hadSetting = written.some(
       ({ path: other, origin }) =>
-        origin.kind === 'setting' && origin.setting === setting && origin.file === file && !findConfigured(head, other),
+        origin.kind === 'setting' &&
+        origin.setting === setting &&
+        (other === path || (origin.file === file && !findConfigured(head, other))),
     );
-    const wasKnown = kind === 'setting' || hadSetting || (kind === 'system' && base.evidence?.files.has(file) === true);
-    return wasKnown && !isUserEntered(head.inputs.get(path)) ? { path, name: locate(trace) } : [];
+    if (hadSetting) return { path, name: locate(trace) };
+    return wasKnown(base, path, file) ? { path, name: locate(trace), isNew: true } : [];
   });
 }
 

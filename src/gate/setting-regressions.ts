@@ -4,7 +4,7 @@ import { adviseRendering, type Protection, sanitize, summarizeRule } from '../mo
 import { constants, findConfigured, isUnknown, joinFirstWords, type Profile } from '../model/inputs.ts';
 import { nameKey } from '../profile/input-names.ts';
 import { printEstimate } from '../units/index.ts';
-import { listLostSettings, listNewlyUnread, listUnreadEntries } from './lost-settings.ts';
+import { listLostSettings, listNewlyUnread, listUnreadEntries, type LostSetting } from './lost-settings.ts';
 import { losesStep } from './route-edits.ts';
 import { shortensWindow } from './shorter-window.ts';
 
@@ -13,8 +13,15 @@ const listSome = (all: readonly string[]): string => joinFirstWords([...new Set(
 /** Why the change cannot be compared with its baseline. */
 export function describeUnread(base: Protection, head: Protection): readonly string[] {
   const { profile, keptFor = Infinity, unreadDelays } = head;
-  const lost = listLostSettings(base.profile, profile).map(({ name }) => name);
-  if (lost.length > 0) return [`${listSome(lost)} could be read in the baseline, but no longer can`];
+  const lost = listLostSettings(base.profile, profile);
+  const describe = (some: readonly LostSetting[], predicate: string): readonly string[] =>
+    some.length === 0 ? [] : [`${listSome(some.map(({ name }) => name))} ${predicate}`];
+  const [added, kept] = [lost.filter(({ isNew }) => isNew), lost.filter(({ isNew }) => !isNew)];
+  if (lost.length > 0)
+    return [
+      ...describe(kept, 'could be read in the baseline, but no longer can'),
+      ...describe(added, 'cannot be read, and may replace a value that the baseline was checked with'),
+    ];
   return shortensWindow(base, head) && unreadDelays.length > 0
     ? [
         `keys are now kept for only ${printEstimate(keptFor, 's')}, and ${listSome(unreadDelays.map(({ label }) => label))} may allow a later duplicate`,

@@ -80,6 +80,7 @@ export {
   isFromPreset,
   isFunction,
   isDefault,
+  isDeployed,
   isOmitted,
   isExplicit,
   isFromSystem,

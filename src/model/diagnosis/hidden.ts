@@ -3,7 +3,7 @@
 import { evaluateProfile } from '../evaluation/evaluation.ts';
 import { pinWindows } from '../evaluation/pinned-windows.ts';
 import { printChoice } from '../inputs/index.ts';
-import type { Profile, ResolvedInput } from '../inputs/profile.ts';
+import { isDeployed, type Profile, type ResolvedInput } from '../inputs/profile.ts';
 import { joinWords } from '../inputs/template.ts';
 import type { DesignChoice } from '../recommend/choice.ts';
 import { type Finding, levels } from '../results/finding.ts';
@@ -13,15 +13,6 @@ import { createRuleContext, type RuleContext } from '../rules/rule.ts';
 import { sanitize } from '../rules/unread-settings.ts';
 import { lateDuplicateRules } from '../verdict/delays.ts';
 import { diagnose } from './diagnosis.ts';
-
-/**
- * Whether a value from a configuration file can be taken as the deployed one. The default of an omitted client setting
- * cannot, because code often sets it. The default of a queue, topic (`source.*`) or function can, because its
- * definition is complete.
- */
-const isDeployed = ({ path, origin }: ResolvedInput): boolean =>
-  origin.kind === 'setting' &&
-  (origin.isDefault !== true || path.startsWith('source.') || path === 'consumer.functionTimeout');
 
 /** The deployed settings that the user has overridden with a different value. */
 const listHidden = ({ inputs }: Profile): readonly ResolvedInput[] =>

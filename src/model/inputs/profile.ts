@@ -76,6 +76,15 @@ export function subjectOf<Path extends string>(profile: Profile, path: Checked<P
 export const isOmitted = (input: ResolvedInput | undefined): boolean =>
   input?.origin.kind === 'setting' && input.origin.isDefault === true;
 
+/**
+ * Whether a value from a configuration file can be taken as the deployed one. The default of an omitted client setting
+ * cannot, because code often sets it. The default of a queue, topic (`source.*`) or function can, because its
+ * definition is complete.
+ */
+export const isDeployed = ({ path, origin }: ResolvedInput): boolean =>
+  origin.kind === 'setting' &&
+  (origin.isDefault !== true || path.startsWith('source.') || path === 'consumer.functionTimeout');
+
 /** The value of an input. Numbers are in base units, such as seconds, bytes and messages per second. */
 export type InputValue =
   | number

@@ -32,7 +32,7 @@ const regressionRules = [
   {
     id: 'baseline.setting-not-read',
     level: 'failure',
-    when: 'A setting that was read in the baseline cannot be read, or the window is shortened while a delay is not read.',
+    when: 'A setting that was read in the baseline cannot be read, an unread setting replaces such a setting or a default of the queue, topic or function, or the window is shortened while a delay is not read.',
     why: 'The check cannot tell whether the change is safe, and would pass later edits to that setting.',
   },
   {
