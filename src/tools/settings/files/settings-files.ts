@@ -195,7 +195,7 @@ async function openFiles(
   const sqlFiles = files.filter(isSql);
   const hashes = hashFiles(files);
   const select = openSettings(
-    files.filter((file) => !isSql(file)),
+    files.filter((file) => !isSql(file) && !declaresSqlDialect(file)),
     hashes,
   );
   const declarations = files.filter(declaresSqlDialect);

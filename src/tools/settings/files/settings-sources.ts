@@ -51,8 +51,7 @@ async function findTables(
   }
   // An SQL error is fatal only if the user asked for a table or named an SQL file, or if there is no configuration to
   // read. SQL files that just happen to be in a repository must not keep its configuration from being read.
-  const isRequired =
-    tables.length > 0 || sqlFiles.some(({ isNamed }) => isNamed) || reading.filesScanned === declarations.length;
+  const isRequired = tables.length > 0 || sqlFiles.some(({ isNamed }) => isNamed) || reading.filesScanned === 0;
   const { readSqlFiles } = await import('./sql-files.ts');
   try {
     const key = [
