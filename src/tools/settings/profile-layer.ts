@@ -139,7 +139,7 @@ export function formatInputValue(path: string, value: InputValue): string {
   const declaration = inputAt(path);
   if (typeof value === 'number')
     return declaration?.kind === 'quantity' ? printExact(value, declaration.unit) : String(value);
-  if (Array.isArray(value)) {
+  if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) {
     const items = value.map((item: unknown) =>
       typeof item === 'number' && declaration?.kind === 'quantities'
         ? printExact(item, declaration.unit)

@@ -1,25 +1,12 @@
-import {
-  inputAt,
-  type InputValue,
-  listRecords,
-  type Profile,
-  quantity,
-  type TableSection,
-} from '../../../model/inputs.ts';
+import { type InputValue, listRecords, type Profile, quantity, type TableSection } from '../../../model/inputs.ts';
 import { schemaRules } from '../../../model/index.ts';
 import type { SettingsValue } from '../../../profile/index.ts';
 import { recognizeTable } from '../../../systems/libraries.ts';
-import { printExact } from '../../../units/index.ts';
 import type { SettingsFinding, SettingsReading, SettingsVariant } from '../index.ts';
+import { formatInputValue } from '../profile-layer.ts';
 import type { Place } from '../tree.ts';
 import { qualifyName, type TableReading } from './definition.ts';
 import { interpretTable, listInputs, sanitizeName } from './table-inputs.ts';
-
-function writeValue(path: string, value: InputValue): string {
-  const input = inputAt(path);
-  if (typeof value === 'number' && input?.kind === 'quantity') return printExact(value, input.unit);
-  return typeof value === 'string' ? value : JSON.stringify(value);
-}
 
 const summarize = (value: InputValue): string[] =>
   listRecords(value).map(({ name, type, length, kind = '', columns = '' }) =>
@@ -73,7 +60,7 @@ function inspectTable(role: TableSection, source: TableReading): TablePart {
   const layer = new Map<string, SettingsValue>(
     inputs.map(([path, value]) => [
       path,
-      { path, value, written: writeValue(path, value), origin: { kind: 'setting', setting, ...place } },
+      { path, value, written: formatInputValue(path, value), origin: { kind: 'setting', setting, ...place } },
     ]),
   );
   const profile: Profile = { inputs: layer };
