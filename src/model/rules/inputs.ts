@@ -6,7 +6,16 @@ import { causeFigures } from '../evaluation/causes.ts';
 import { commonFigures } from '../evaluation/common-figures.ts';
 import { findAmbiguity } from '../inputs/ambiguity.ts';
 import { isInputPath } from '../inputs/ids.ts';
-import { choice, flag, isDefault, isStated, quantity, type Profile } from '../inputs/profile.ts';
+import {
+  choice,
+  findConfigured,
+  flag,
+  isDefault,
+  isStated,
+  quantity,
+  type Profile,
+  type ResolvedInput,
+} from '../inputs/profile.ts';
 import { hasTrait } from '../inputs/system.ts';
 import type { MissingInput } from '../results/plan.ts';
 import { findWindowInput } from '../tables/measured-window.ts';
@@ -211,23 +220,42 @@ const brokerNameInputs: ReadonlySet<string> = new Set([
   'practices.unlimited',
 ]);
 
+/** Whether an input comes from the definition of a table, or is about the dedup store. It says nothing of the broker. */
+const describesStore = ({ inputs }: Profile, { path, origin }: ResolvedInput): boolean =>
+  path.startsWith('inbox.') ||
+  ['inbox.table.columns', 'outbox.table.columns'].some((columns) => {
+    const table = inputs.get(columns)?.origin;
+    return table?.kind === 'setting' && origin.kind === 'setting' && table.file === origin.file;
+  });
+
+/** Whether the files have settings, but only those of a server that the plan does not use, such as a cache. */
+function usesNoSetting(profile: Profile): boolean {
+  const { read = 0, source, consumer } = profile.evidence?.scope ?? {};
+  const isUsed = (path: string): boolean => findConfigured(profile, path)?.excerpts !== undefined;
+  return read > 0 && (source ?? consumer) === undefined && ![...profile.inputs.keys()].some(isUsed);
+}
+
 export const inputRules: readonly Rule[] = [
   unreadRule,
   {
     id: 'settings.nothing-read',
     level: 'warning',
-    when: 'The configuration files contain no relevant settings, no broker, or only the name of the broker.',
+    when: 'The configuration files contain no relevant settings, no broker, or only the name of the broker. A table definition counts only if no configuration file is passed with it.',
     why: 'The plan then uses only defaults and your other inputs, and may assume the wrong kind of broker.',
     check: ({ profile }) => {
-      const configuredPaths = [...profile.inputs.values()]
-        .filter(({ path, origin }) => origin.kind === 'setting' && path !== 'practices.unread')
-        .map(({ path }) => path);
-      const isEmpty = flag(profile, 'practices.settingsFound') === false;
+      const configured = [...profile.inputs.values()].filter(
+        ({ path, origin }) => origin.kind === 'setting' && path !== 'practices.unread',
+      );
+      const configuredPaths = configured.filter((input) => !describesStore(profile, input)).map(({ path }) => path);
+      const isEmpty = flag(profile, 'practices.settingsFound') === false || usesNoSetting(profile);
       // If something was not read, the path is right, and `unreadRule` has the advice.
       const isAllRead = !profile.inputs.has('practices.unread');
-      if (isEmpty && isAllRead && configuredPaths.every((path) => path === 'practices.settingsFound'))
+      const hasTable = configured.some((input) => describesStore(profile, input));
+      if (isEmpty && isAllRead && !(hasTable && isSourceUnknown(profile)))
         return {
-          message: 'No relevant settings were found in the configuration files. Nothing in this plan comes from them.',
+          message: hasTable
+            ? 'No settings of a broker or client were found in the configuration files. Only a table definition comes from them.'
+            : 'No relevant settings were found in the configuration files. Nothing in this plan comes from them.',
           inputs: ['practices.settingsFound'],
           advice:
             'Check the path with the settings command. If the service is configured in code, set source.system yourself.',
