@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import './install-dev-packages.mjs';
-import { createCertificate, startKafka, startNats, startRabbitmq } from './integration/brokers.mjs';
+import { createCertificate, startKafka, startNats, startRabbitmq, startRabbitmq4 } from './integration/brokers.mjs';
 import { startMongodb, startMoto, startMysql, startPostgres, startRedis } from './integration/databases.mjs';
 import { ServerGroup } from './integration/server-group.mjs';
 import { installTools } from './integration/tools.mjs';
@@ -51,6 +51,7 @@ const servers = {
     start: async () => nameUrls({ valkey: await startRedis(group, 'valkey-server') }),
   },
   rabbitmq: { tools: ['rabbitmq-server'], start: async () => nameUrls({ rabbitmq: await startRabbitmq(group) }) },
+  rabbitmq4: { tools: ['rabbitmq4-server'], start: async () => nameUrls(await startRabbitmq4(group)) },
   nats: { tools: ['nats-server'], start: async () => nameUrls({ nats: await startNats(group) }) },
   mongodb: { tools: ['mongod'], start: async () => nameUrls({ mongodb: await startMongodb(group) }) },
   moto: { tools: ['moto-python'], start: async () => nameUrls({ moto: await startMoto(group) }) },

@@ -36,6 +36,9 @@ export const services = {
   get rabbitmq() {
     return readVariable('TEST_RABBITMQ_URL');
   },
+  get rabbitmq4() {
+    return { amqp: readVariable('TEST_RABBITMQ4_URL'), api: readVariable('TEST_RABBITMQ4_API_URL') };
+  },
   get nats() {
     return readVariable('TEST_NATS_URL');
   },

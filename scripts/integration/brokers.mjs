@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { classPath } from './tools.mjs';
+import { delimiter, dirname, join } from 'node:path';
+import { classPath, programPath } from './tools.mjs';
 
 /** @typedef {import('./server-group.mjs').ServerGroup} ServerGroup */
 
@@ -64,12 +64,39 @@ listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config=${security}.scram.ScramLog
 }
 
 /** @param {ServerGroup} group @param {Record<string, number>} settings Of the `rabbit` application. */
-export async function startRabbitmq(group, settings = {}) {
+export const startRabbitmq = (group, settings = {}) =>
+  startRabbitmqNode(group, { server: 'rabbitmq-server', mapper: 'epmd', settings });
+
+/**
+ * Starts RabbitMQ 4 with its management API, which sets policies and exports definitions.
+ * @param {ServerGroup} group
+ */
+export async function startRabbitmq4(group) {
+  const port = await group.findPort();
+  const rabbitmq4 = await startRabbitmqNode(group, {
+    server: 'rabbitmq4-server',
+    mapper: 'rabbitmq4-epmd',
+    config: `management.tcp.ip = 127.0.0.1\nmanagement.tcp.port = ${port}\n`,
+    // The server takes the first Erlang on the path.
+    variables: {
+      PATH: [dirname(programPath('rabbitmq4-server')), process.env['PATH']].join(delimiter),
+      RABBITMQ_ENABLED_PLUGINS: 'rabbitmq_management',
+    },
+  });
+  return { rabbitmq4, rabbitmq4_api: `http://127.0.0.1:${port}/api` };
+}
+
+/**
+ * @param {ServerGroup} group
+ * @param {{ server: string, mapper: string, settings?: Record<string, number>, config?: string, variables?: Record<string, string> }} node
+ */
+async function startRabbitmqNode(group, { server, mapper, settings = {}, config = '', variables = {} }) {
   const [port, nodePort, mapperPort] = [await group.findPort(), await group.findPort(), await group.findPort()];
   const folder = group.createFolder(`rabbitmq-${port}`);
   const flags = Object.entries(settings).map(([name, value]) => `-rabbit ${name} ${value}`);
-  writeFileSync(join(folder, 'rabbitmq.conf'), `listeners.tcp.1 = 127.0.0.1:${port}\n`);
+  writeFileSync(join(folder, 'rabbitmq.conf'), `listeners.tcp.1 = 127.0.0.1:${port}\n${config}`);
   const env = {
+    ...variables,
     HOME: folder,
     ERL_EPMD_ADDRESS: '127.0.0.1',
     ERL_EPMD_PORT: String(mapperPort),
@@ -83,8 +110,8 @@ export async function startRabbitmq(group, settings = {}) {
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: ['-kernel inet_dist_use_interface {127,0,0,1}', ...flags].join(' '),
   };
   // Erlang would otherwise start its port mapper as a daemon that outlives the tests.
-  await group.start('epmd', ['-d'], /epmd running/, { env });
-  await group.start('rabbitmq-server', [], /Server startup complete/, { env });
+  await group.start(mapper, ['-d'], /epmd running/, { env });
+  await group.start(server, [], /Server startup complete/, { env });
   return `amqp://guest:guest@127.0.0.1:${port}`;
 }
 

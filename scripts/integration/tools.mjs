@@ -53,6 +53,8 @@ const condaPackages = new Map([
   ['mysqld', { name: 'mysql-server', version: '9.6', program: 'mysqld' }],
   ['mongod', { name: 'mongodb', version: '8.3', program: 'mongod' }],
   ['moto-python', { name: 'moto', version: '5.1', program: 'python' }],
+  ['rabbitmq4-epmd', { name: 'rabbitmq-server', version: '4.2', program: 'epmd' }],
+  ['rabbitmq4-server', { name: 'rabbitmq-server', version: '4.2', program: 'rabbitmq-server' }],
   ['redis8-server', { name: 'redis-server', version: '8.8', program: 'redis-server' }],
   ['shellcheck', { name: 'shellcheck', version: '0.11', program: 'shellcheck' }],
   ['tofu', { name: 'opentofu', version: '1.11', program: 'tofu' }],
