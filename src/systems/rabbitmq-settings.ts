@@ -33,6 +33,136 @@ const isShownQuorumQueue = (view: SectionView): boolean => showsPolicy(view) && 
 /** The target of the relation `dead letter` if the exchange routes a dead letter to no queue. */
 export const noQueue = 'no queue';
 
+/** Its target if the files do not show whether every dead letter reaches a queue. */
+export const uncertainQueue = 'uncertain queue';
+
+const streamKeys = ['max-age', 'stream-max-segment-size-bytes', 'initial-cluster-size'];
+const quorumKeys = [
+  'delivery-limit',
+  'dead-letter-strategy',
+  'max-in-memory-length',
+  'max-in-memory-bytes',
+  'target-group-size',
+];
+const classicKeys = [
+  'max-priority',
+  'queue-mode',
+  'queue-master-locator',
+  'ha-mode',
+  'ha-params',
+  'ha-sync-mode',
+  'ha-promote-on-shutdown',
+  'ha-promote-on-failure',
+];
+const queueKeys = [
+  'message-ttl',
+  'expires',
+  'max-length',
+  'overflow',
+  'dead-letter-exchange',
+  'dead-letter-routing-key',
+];
+
+/**
+ * For each type of queue and for exchanges: the values of `apply-to` that select it, and the keys that it does not
+ * support. The broker skips a whole policy that has one of these keys. They are the `unsupported_policies` of 4.2.
+ */
+const policySubjects: Readonly<Record<PolicySubject, Record<'targets' | 'unsupported', readonly string[]>>> = {
+  classic: { targets: ['all', 'queues', 'classic_queues'], unsupported: [...quorumKeys, ...streamKeys] },
+  quorum: { targets: ['all', 'queues', 'quorum_queues'], unsupported: [...classicKeys, ...streamKeys] },
+  stream: { targets: ['all', 'queues', 'streams'], unsupported: [...classicKeys, ...quorumKeys, ...queueKeys] },
+  exchange: { targets: ['all', 'exchanges'], unsupported: [] },
+};
+
+export type PolicySubject = 'classic' | 'quorum' | 'stream' | 'exchange';
+
+/** RabbitMQ rejects a longer name. */
+const maxNameLength = 255;
+
+/**
+ * Returns undefined if the pattern is invalid, long or has nested repetition, because a pattern from an untrusted file
+ * could cause catastrophic backtracking.
+ */
+function compilePattern(pattern: string): RegExp | undefined {
+  if (pattern.length > 200 || /[+*}]\)?[+*{]|\([^)]*[+*][^)]*\)[+*{]|\[:\w+:\]/.test(pattern)) return undefined;
+  try {
+    return new RegExp(pattern, /\\[AZzQhK]/.test(pattern) ? 'u' : '');
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns a function that tells whether a policy matches a name. Undefined means "not known" in all three places. */
+export function compilePolicyPattern(pattern: string | undefined): (name: string | undefined) => boolean | undefined {
+  const compiled = pattern === undefined ? undefined : compilePattern(pattern);
+  if (/^(?:\^?\.[*+]\$?|\^|\(\?:\))$/.test(compiled?.source ?? '')) return () => true;
+  return (name) => (name === undefined ? undefined : compiled?.test(name.slice(0, maxNameLength)));
+}
+
+interface Policy {
+  readonly target: string;
+  readonly definition: readonly { readonly name: string }[];
+  /** NaN if it is not known, which counts as the highest. */
+  readonly priority: number;
+}
+
+/** For each of the types that a policy selects, the key for which it skips the policy, if there is one. */
+const listObstacles = ({ target, definition }: Omit<Policy, 'priority'>, types: readonly PolicySubject[]) =>
+  types
+    .filter((type) => policySubjects[type].targets.includes(target))
+    .map((type) => policySubjects[type].unsupported.find((key) => definition.some(({ name }) => name === key)));
+
+/** Why a policy need not apply to the queues that it selects, if their type is not known. */
+export function explainSkipping(definition: Policy['definition'], target = 'all'): string | undefined {
+  const key = listObstacles({ target, definition }, listQueueTypes()).find((each) => each !== undefined);
+  return (
+    key && `some types of queue ignore the whole policy because of ${key}. Set apply-to to a type that supports it`
+  );
+}
+
+/**
+ * Ranks the policies whose pattern matches a name. One of the `highest` applies. The `skipped` would, but for the key
+ * that is listed with each.
+ */
+export function rankPolicies<Each extends Policy>(policies: readonly Each[], types: readonly PolicySubject[]) {
+  const countTypes = (policy: Policy): number => listObstacles(policy, types).filter((key) => key === undefined).length;
+  const rank = ({ priority }: Policy): number => (Number.isNaN(priority) ? Infinity : priority);
+  const candidates = policies.filter((policy) => countTypes(policy) > 0);
+  const top = candidates.reduce((most, policy) => Math.max(most, rank(policy)), -Infinity);
+  const highest = candidates.filter((policy) => rank(policy) === top);
+  const skipped = policies.flatMap((policy) => {
+    const [key] = countTypes(policy) === 0 && rank(policy) >= top ? listObstacles(policy, types) : [];
+    return key === undefined ? [] : [[policy, key] as const];
+  });
+  const dependsOnType = highest.some((policy) => countTypes(policy) < types.length);
+  return { highest, lower: candidates.filter((policy) => rank(policy) < top), skipped, dependsOnType };
+}
+
+/**
+ * The types that a queue can have. The server's default counts only if neither the queue nor its virtual host has a
+ * type, for which an export has the word `undefined`.
+ */
+export function listQueueTypes(own = 'undefined', ofServer = ''): readonly PolicySubject[] {
+  const written = own === 'undefined' ? ofServer : own;
+  const type = (['classic', 'quorum', 'stream'] as const).find((each) => written.includes(each));
+  return type === undefined ? ['classic', 'quorum'] : [type];
+}
+
+/**
+ * Whether a queue dead-letters a message that keeps being requeued. Quorum queues do so by default from 4.0.
+ * @param limits those of its arguments and policies, of which a negative one is no limit
+ */
+export const limitsDeliveries = (types: readonly PolicySubject[], limits: readonly number[], version = ''): boolean =>
+  limits.length === 0
+    ? types.join() === 'quorum' && !version.startsWith('3.')
+    : types.includes('quorum') && !limits.every((limit) => limit < 0);
+
+/** Undefined if the files do not show it. */
+function keepsDeadLetters({ has, refersTo }: SectionView): boolean | undefined {
+  const target = refersTo('dead letter');
+  return target === uncertainQueue ? undefined : has('x-dead-letter-exchange') && target !== noQueue;
+}
+
 /** Maps a limit to one input for a source, and to another for the queue that keeps its dead letters. */
 const readLimit = (
   ofSource: SettingInput,
@@ -126,7 +256,9 @@ export const rabbitmqQueueKind: SettingsKind = {
         {
           input: 'source.deadLetters',
           convert: (value, view) =>
-            Number(value) >= 0 && showsPolicy(view) && !view.has('x-dead-letter-exchange') ? false : undefined,
+            Number(value) >= 0 && showsPolicy(view) && !view.has('x-dead-letter-exchange')
+              ? keepsDeadLetters(view)
+              : undefined,
         },
       ],
       disabledBy: disabledWhen('x-queue-type', 'classic'),
@@ -197,7 +329,9 @@ export const rabbitmqQueueKind: SettingsKind = {
       names: ['x-dead-letter-exchange', 'dead-letter-exchange'],
       measure: 'word',
       fromResource: (id) => id,
-      reads: [{ input: 'source.deadLetters', convert: (_value, view) => view.refersTo('dead letter') !== noQueue }],
+      reads: [{ input: 'source.deadLetters', convert: (_value, view) => keepsDeadLetters(view) }],
+      // Any name is valid, also if it is not known where it leads.
+      ignoredValues: /^/,
     },
     {
       names: ['x-dead-letter-strategy', 'dead-letter-strategy'],
@@ -269,7 +403,7 @@ const declareTopology = (id: string, name: string, ...resources: readonly string
   system: 'rabbitmq',
   part: 'link',
   resources,
-  groups: ['settings', 'policy', 'metadata'],
+  groups: ['settings', 'policy', 'metadata', 'value'],
   settings: [],
 });
 

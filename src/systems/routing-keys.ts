@@ -1,4 +1,7 @@
-// Matches the routing keys and patterns of RabbitMQ's topic exchanges.
+// Matches routing keys and bindings as RabbitMQ's exchanges do.
+
+/** Stands for the exchange without a name. Only the management API knows it as `amq.default`. */
+export const defaultExchange = '""';
 
 /** RabbitMQ rejects a longer routing key. */
 const maxKeyLength = 255;
@@ -33,3 +36,34 @@ export const listSampleKeys = (pattern: string): readonly string[] => [
     ),
   ),
 ];
+
+/** The pattern that matches only this key. In the key of a message, `#` and `*` are ordinary characters. */
+export const escapeKey = (key: string): string => key.replaceAll(/[*#]/g, String.raw`\$&`);
+
+/** The pattern of the keys that can pass a binding. Only direct and topic exchanges select by key. */
+export function toKeyPattern(exchangeType: string, bindingKey: string): string {
+  if (exchangeType === 'direct') return escapeKey(bindingKey);
+  return exchangeType === 'topic' ? bindingKey : '#';
+}
+
+/** Whether a binding takes some message whose key matches a pattern. No publisher is taken to send wildcards. */
+export function takesSome(exchangeType: string, bindingKey: string, pattern: string): boolean {
+  const own = toKeyPattern(exchangeType, bindingKey);
+  return exchangeType === 'direct' && own !== bindingKey ? own === pattern : overlap(own, pattern);
+}
+
+/**
+ * Whether a binding takes every message whose key matches a pattern. A headers exchange compares the arguments of the
+ * binding with headers that no file shows, and the exchange of a plugin can route by anything.
+ * @param exchangeType undefined if it is one of the built-in types, but not known which
+ */
+export function takesAll(
+  exchangeType: string | undefined,
+  { key, hasArguments }: { readonly key: string; readonly hasArguments: boolean },
+  pattern: string,
+): boolean {
+  if (exchangeType === 'topic') return listSampleKeys(pattern).every((sample) => overlap(key, sample));
+  if (exchangeType === 'headers') return !hasArguments;
+  if (exchangeType === 'direct' || (exchangeType === undefined && !hasArguments)) return escapeKey(key) === pattern;
+  return exchangeType === 'fanout';
+}

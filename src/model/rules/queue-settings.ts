@@ -173,7 +173,7 @@ export const queueSettingsRules: readonly SettingsRule[] = [
             message: `${subject} drops messages that keep failing, because they reach no dead-letter queue.`,
             inputs: ['source.deadLetters'],
             advice:
-              'Configure a dead-letter destination. On RabbitMQ, that is a dead-letter exchange with a queue bound to it for the routing key of the dead letters.',
+              'Configure a dead-letter destination. On RabbitMQ, that is a dead-letter exchange with a queue bound to it for the routing key of the dead letters. A route back to the same queue does not count: RabbitMQ drops a message that returns after its delivery limit.',
           };
     },
   },

@@ -8,7 +8,7 @@ export interface Topology {
     Record<string, { readonly arguments?: Values; readonly durable?: boolean; readonly autoDelete?: boolean }>
   >;
   readonly exchanges?: Readonly<Record<string, { readonly type: string; readonly arguments?: Values }>>;
-  readonly bindings?: readonly (readonly [source: string, destination: string, key: string])[];
+  readonly bindings?: readonly (readonly [source: string, destination: string, key: string, headers?: Values])[];
   readonly policies?: Readonly<Record<string, Policy>>;
 }
 
@@ -30,10 +30,11 @@ function listResources({ queues, exchanges = {}, bindings = [], policies = {} }:
       ...own,
     })),
     exchanges: Object.entries(exchanges).map(([name, own]) => ({ name, durable: true, arguments: {}, ...own })),
-    bindings: bindings.map(([source, destination, key]) => ({
+    bindings: bindings.map(([source, destination, key, headers]) => ({
       source,
       destination,
       key,
+      ...(headers && { arguments: headers }),
       type: destination in exchanges ? 'exchange' : 'queue',
     })),
     policies: Object.entries(policies).map(([name, own]) => ({
@@ -46,27 +47,31 @@ function listResources({ queues, exchanges = {}, bindings = [], policies = {} }:
   };
 }
 
-function writeDefinitions(topology: Topology): Files {
+/** The definitions that the broker imports. */
+export function toDefinitions(topology: Topology, vhost = '/'): object {
   const { queues, exchanges, bindings, policies } = listResources(topology);
-  const listPolicies = (ofOperator: boolean) =>
-    policies.flatMap(({ isOperators, applyTo, ...rest }) =>
-      isOperators === ofOperator ? { ...rest, vhost: '/', 'apply-to': applyTo } : [],
-    );
-  const definitions = {
+  return {
     rabbit_version: '4.1.0',
-    queues: queues.map(({ autoDelete, ...rest }) => ({ ...rest, vhost: '/', auto_delete: autoDelete })),
-    exchanges: exchanges.map((each) => ({ ...each, vhost: '/' })),
+    queues: queues.map(({ autoDelete, ...rest }) => ({ ...rest, vhost, auto_delete: autoDelete })),
+    exchanges: exchanges.map((each) => ({ ...each, vhost })),
     bindings: bindings.map(({ key, type, ...rest }) => ({
       ...rest,
-      vhost: '/',
+      vhost,
       routing_key: key,
       destination_type: type,
     })),
-    policies: listPolicies(false),
-    operator_policies: listPolicies(true),
+    policies: policies.flatMap(({ isOperators, applyTo, ...rest }) =>
+      isOperators ? [] : { ...rest, vhost, 'apply-to': applyTo },
+    ),
+    parameters: policies.flatMap(({ isOperators, applyTo, name, ...rest }) =>
+      isOperators ? { component: 'operator_policy', vhost, name, value: { ...rest, 'apply-to': applyTo } } : [],
+    ),
   };
-  return { 'infra/definitions.json': JSON.stringify(definitions, undefined, 1) };
 }
+
+const writeDefinitions = (topology: Topology): Files => ({
+  'infra/definitions.json': JSON.stringify(toDefinitions(topology), undefined, 1),
+});
 
 /** One file for each kind of resource. */
 function writeManifests(topology: Topology): Files {
@@ -133,7 +138,7 @@ function writeTerraform(topology: Topology): Files {
         write(
           'binding',
           `b${index}`,
-          `source = ${refer(each.source)}\ndestination = ${refer(each.destination)}\ndestination_type = "${each.type}"\nrouting_key = "${each.key}"`,
+          `source = ${refer(each.source)}\ndestination = ${refer(each.destination)}\ndestination_type = "${each.type}"\nrouting_key = "${each.key}"${each.arguments ? `\narguments = ${map(each.arguments)}` : ''}`,
         ),
       )
       .join(''),

@@ -1,13 +1,13 @@
 // Routes a message through RabbitMQ's exchanges and bindings.
-import { overlap } from '../../../systems/routing-keys.ts';
-import type { SettingsSection } from '../section.ts';
-import { defaultExchange, listDefinition, type PolicyChoice } from './rabbitmq-policies.ts';
-import { findLine, groupBy, isKnown, type Resource } from './rabbitmq-resources.ts';
+import { defaultExchange, takesAll, takesSome, toKeyPattern } from '../../../systems/routing-keys.ts';
+import { isEmpty } from '../tree.ts';
+import type { PolicyChoice } from './rabbitmq-policies.ts';
+import { groupBy, isKnown, type Resource } from './rabbitmq-resources.ts';
 
 /** Where a message goes. */
 export interface Delivery {
-  /** The names of the queues. */
-  readonly queues: readonly string[];
+  /** The queues that it can reach. It reaches a certain one whatever its headers, and whichever key it has. */
+  readonly queues: readonly { readonly name: string; readonly isCertain: boolean }[];
   /** The exchanges and bindings that it passes. */
   readonly steps: readonly Resource[];
   /** It also reaches an exchange whose bindings the files do not show. */
@@ -19,6 +19,8 @@ const readKey = (binding: Resource): string => binding.read('routing_key') ?? ''
 const isLiteral = (key: string): boolean => isKnown(key) && !/[*#]/.test(key);
 
 const leadsToExchange = (binding: Resource): boolean => binding.read('destination_type') === 'exchange';
+
+const deliverTo = (name: string): Delivery => ({ queues: [{ name, isCertain: true }], steps: [], isOpen: false });
 
 /** The exchanges and bindings of one virtual host. */
 export class Exchanges {
@@ -51,10 +53,6 @@ export class Exchanges {
     this.#choosePolicy = choosePolicy;
   }
 
-  get isEmpty(): boolean {
-    return this.#declared.size + this.#bySource.size === 0;
-  }
-
   listDeclarations(name: string | undefined): readonly Resource[] {
     return this.#declared.get(name) ?? [];
   }
@@ -63,65 +61,54 @@ export class Exchanges {
     return queue === undefined ? [] : (this.#byQueue.get(queue) ?? []);
   }
 
-  /** The key, or pattern of keys, of the messages that pass a binding. Undefined if it can be any. */
-  findKey(binding: Resource): string | undefined {
-    return /^(?:direct|topic)$/.test(this.#findType(binding.read('source') ?? '')) ? readKey(binding) : undefined;
+  /** The pattern of the keys of the messages that pass a binding. */
+  findKey(binding: Resource): string {
+    return toKeyPattern(this.#guessType(binding.read('source') ?? ''), readKey(binding));
   }
 
-  /** The messages that a binding takes from its exchange, with its key as the pattern of a topic exchange. */
-  describeRouting(binding: Resource): NonNullable<SettingsSection['routing']> {
-    const [origin, key = '#'] = [binding.read('source') ?? '', this.findKey(binding)];
-    return { origin, key: this.#findType(origin) === 'direct' ? key.replaceAll(/[*#]/g, String.raw`\$&`) : key };
-  }
-
-  /** @param key a routing key or a pattern of them. If it is undefined, every binding may match. */
-  route(name: string, key: string | undefined, seen = new Set<string>()): Delivery {
-    if (name === defaultExchange)
-      return { queues: key === undefined ? [] : [key], steps: [], isOpen: key === undefined };
+  /** @param key the pattern of the message's routing key */
+  route(name: string, key: string, seen = new Set<string>()): Delivery {
+    if (name === defaultExchange) return deliverTo(key);
     if (seen.has(name)) return { queues: [], steps: [], isOpen: false };
     seen.add(name);
-    const declared = this.listDeclarations(name);
-    const bindings = this.#match(name, key);
-    const alternate = bindings.length === 0 ? this.#findAlternate(name, declared[0]) : undefined;
-    const onward = [...bindings.filter(leadsToExchange).map(({ read }) => read('destination')), alternate].flatMap(
-      (next) => (next === undefined ? [] : this.route(next, key, seen)),
-    );
-    const queues = bindings.flatMap((each) => (leadsToExchange(each) ? [] : (each.read('destination') ?? '')));
-    const isShown = (declared.length > 0 || this.#bySource.has(name)) && !this.#hasUnknownSource;
+    const [declared, type, bindings] = [this.listDeclarations(name), this.#findType(name), this.#match(name, key)];
+    const ways = bindings.map((binding) => {
+      const [destination = '', own] = [binding.read('destination'), readKey(binding)];
+      const hasArguments = binding.section.lines.some((line) => /^arguments\b/.test(line.name) && !isEmpty(line.node));
+      const way = leadsToExchange(binding) ? this.route(destination, key, seen) : deliverTo(destination);
+      return { ...way, isTaken: takesAll(type, { key: own, hasArguments }, isKnown(key) || key === own ? key : '#') };
+    });
+    const isTaken = ways.some((way) => way.isTaken);
+    const { policy, unread } = isTaken ? {} : this.#choosePolicy(name);
+    const alternate =
+      declared[0]?.read('arguments.alternate-exchange') ?? policy?.read('definition.alternate-exchange');
+    if (!isTaken && alternate !== undefined)
+      ways.push({ ...this.route(alternate, key, seen), isTaken: ways.length === 0 });
+    const isShown = declared.length > 0 || (type !== undefined && this.#bySource.has(name));
+    const isHidden = bindings.length === 0 && (!isShown || this.#hasUnknownSource);
     return {
-      queues: [...queues, ...onward.flatMap((each) => each.queues)],
-      steps: [...declared, ...bindings, ...onward.flatMap(({ steps }) => steps)],
-      isOpen: !isShown || onward.some(({ isOpen }) => isOpen),
+      queues: ways.flatMap((way) => way.queues.map((each) => (way.isTaken ? each : { ...each, isCertain: false }))),
+      steps: [...declared, ...bindings, ...ways.flatMap(({ steps }) => steps)],
+      isOpen: unread !== undefined || isHidden || ways.some(({ isOpen }) => isOpen),
     };
   }
 
-  #match(name: string, key: string | undefined): readonly Resource[] {
-    const [type, all] = [this.#findType(name), this.#bySource.get(name) ?? []];
+  #match(name: string, key: string): readonly Resource[] {
+    const [type, all] = [this.#guessType(name), this.#bySource.get(name) ?? []];
     if (!isKnown(key) || (type !== 'direct' && type !== 'topic')) return all;
     const candidates = isLiteral(key) ? [key, '*'].flatMap((each) => this.#byKey.get(`${name}\n${each}`) ?? []) : all;
-    return candidates.filter((binding) => {
-      const own = readKey(binding);
-      // On a direct exchange, `#` and `*` are ordinary characters.
-      return !isKnown(own) || own === key || (overlap(own, key) && (type === 'topic' || isLiteral(own)));
-    });
+    return candidates.filter((binding) => !isKnown(readKey(binding)) || takesSome(type, readKey(binding), key));
   }
 
-  /**
-   * An exchange that is not declared counts as a topic exchange, which matches every key that a direct one does. If none
-   * of its bindings has a key, it counts as a fanout exchange.
-   */
-  #findType(name: string): string {
+  #findType(name: string): string | undefined {
     const [exchange] = this.listDeclarations(name);
-    if (exchange !== undefined) return exchange.read('type') ?? 'direct';
-    const assumed = this.#bySource.get(name)?.every((each) => readKey(each) === '') === true ? 'fanout' : 'topic';
-    return /^amq\.(direct|fanout|headers|topic)$/.exec(name)?.[1] ?? assumed;
+    return exchange ? (exchange.read('type') ?? 'direct') : /^amq\.(direct|fanout|headers|topic)$/.exec(name)?.[1];
   }
 
-  #findAlternate(name: string, exchange: Resource | undefined): string | undefined {
-    const { policy } = this.#choosePolicy(name);
+  /** An undeclared exchange matches at least what a topic exchange does, or everything if no binding has a key. */
+  #guessType(name: string): string {
     return (
-      exchange?.read('arguments.alternate-exchange') ??
-      policy?.resolve(findLine(listDefinition(policy), 'alternate-exchange')?.node)
+      this.#findType(name) ?? (this.#bySource.get(name)?.some((each) => readKey(each) !== '') ? 'topic' : 'fanout')
     );
   }
 }

@@ -1,35 +1,20 @@
 // Applies RabbitMQ's policies to queues and exchanges. Of those that match, only the one of highest priority applies.
-import { rabbitmqQueueKind } from '../../../systems/rabbitmq-settings.ts';
-import { findSettingByName, type Line, type UnreadSetting } from '../section.ts';
+import {
+  compilePolicyPattern,
+  type PolicySubject,
+  rabbitmqQueueKind,
+  rankPolicies,
+} from '../../../systems/rabbitmq-settings.ts';
+import { defaultExchange } from '../../../systems/routing-keys.ts';
+import { findSettingByName, type Line, type SettingsSection, type UnreadSetting } from '../section.ts';
 import { listOf, textOf } from '../tree.ts';
 import { findLine, groupBy, isKnown, type Resource } from './rabbitmq-resources.ts';
 
-/** The policy that applies, or why that is not known. Neither is set if none matches. */
-export interface PolicyChoice {
+/** The policy that applies, if one matches. With `unread`, it is at most one that may apply. */
+export interface PolicyChoice extends Pick<SettingsSection, 'ignored'> {
   readonly policy?: Resource;
   readonly unread?: UnreadSetting;
 }
-
-/** RabbitMQ rejects a longer name. */
-const maxNameLength = 255;
-
-/**
- * Returns undefined if the pattern is invalid, long or has nested repetition, because a pattern from an untrusted file
- * could cause catastrophic backtracking.
- */
-function compilePattern(pattern: string | undefined): RegExp | undefined {
-  if (!isKnown(pattern) || pattern.length > 200 || /[+*}]\)?[+*{]|\([^)]*[+*][^)]*\)[+*{]|\[:\w+:\]/.test(pattern))
-    return undefined;
-  try {
-    return new RegExp(pattern, /\\[AZzQhK]/.test(pattern) ? 'u' : '');
-  } catch {
-    return undefined;
-  }
-}
-
-/** The values of `apply-to`, besides `all`, that select an exchange or a type of queue. */
-const listTargets = (type: string): readonly string[] =>
-  type === 'exchange' ? ['exchanges'] : ['queues', type === 'stream' ? 'streams' : `${type}_queues`];
 
 /** The keys of a policy, as settings of a queue. */
 export const listDefinition = ({ section }: Resource): readonly Line[] =>
@@ -44,52 +29,51 @@ const describeDefinition = (policy: Resource): string =>
     .toSorted()
     .join();
 
-function reportPolicy({ section: { lines, place } }: Resource, reason: string): PolicyChoice {
-  const node = listOf(
-    lines.map((line) => line.node),
-    place,
-  );
-  return { unread: { setting: 'a policy', place, node, reason } };
-}
-
-/** Returns a function that chooses among policies for a name, and a type such as `quorum` or `exchange`. */
-export function indexPolicies(all: readonly Resource[]): (name: string | undefined, type: string) => PolicyChoice {
+/** Returns a function that chooses among policies for a name, and the types that its queue or exchange can have. */
+export function indexPolicies(
+  all: readonly Resource[],
+): (name: string | undefined, types: readonly PolicySubject[]) => PolicyChoice {
   // A manifest that repeats the name of another one without a pattern is a Kustomize patch.
   const isPatch = ({ read, section }: Resource): boolean => read('pattern') === undefined && !section.isPartial;
   const patches = groupBy(all.filter(isPatch), ({ section }) => section.name);
   const policies = all
     .filter((policy) => !isPatch(policy))
-    .map((policy) => ({
-      policy,
-      pattern: compilePattern(policy.read('pattern')),
-      target: policy.read('apply-to') ?? 'all',
-      priority: Number(policy.read('priority') ?? 0),
-    }));
-  return (name, type) => {
-    const targets = ['all', ...listTargets(type)];
-    const candidates = policies.flatMap(({ policy, pattern, target, priority }) => {
-      const matches = /^(?:\^?\.[*+]\$?|\^|\(\?:\))$/.test(pattern?.source ?? '')
-        ? true
-        : pattern && isKnown(name)
-          ? pattern.test(name.slice(0, maxNameLength))
-          : undefined;
-      if (matches === false || (isKnown(target) && !targets.includes(target))) return [];
-      const isSure = matches === true && isKnown(target) && !policy.section.isPartial;
-      return { policy, isSure, priority: Number.isNaN(priority) ? Infinity : priority };
+    .map((policy) => {
+      const [pattern, target = 'all'] = [policy.read('pattern'), policy.read('apply-to')];
+      return {
+        policy,
+        matches: compilePolicyPattern(isKnown(pattern) ? pattern : undefined),
+        isComplete: isKnown(target) && !policy.section.isPartial,
+        target: isKnown(target) ? target : 'all',
+        definition: listDefinition(policy),
+        priority: Number(policy.read('priority') ?? 0),
+      };
     });
-    const highest = candidates.reduce((most, { priority }) => Math.max(most, priority), -Infinity);
-    const [first, ...tied] = candidates.filter(({ priority }) => priority === highest);
-    if (first === undefined) return {};
-    const unsure = [first, ...tied].find(({ isSure }) => !isSure || (highest === Infinity && candidates.length > 1));
-    if (unsure !== undefined)
-      return reportPolicy(unsure.policy, 'its pattern is too complex, or the files do not show whether it matches');
-    const rival = tied.find(({ policy }) => describeDefinition(policy) !== describeDefinition(first.policy));
-    if (rival !== undefined) {
-      const { file, line } = first.policy.section.place;
-      return reportPolicy(rival.policy, `it has the priority of the one at ${file}:${line}, so either can apply`);
-    }
-    const [patch] = patches.get(first.policy.section.name) ?? [];
-    return patch ? reportPolicy(patch, 'a patch is not merged. Pass the output of kustomize build') : first;
+  return (name, types) => {
+    const known = isKnown(name) ? name : undefined;
+    const matching = policies.filter(({ matches }) => matches(known) !== false);
+    const { highest, lower, skipped, dependsOnType } = rankPolicies(matching, types);
+    const ignored = skipped.flatMap(([{ definition }, key]) =>
+      definition.map(({ name: setting, place }) => ({ setting, place, because: setting === key ? 'queue type' : key })),
+    );
+    const policy = highest[0]?.policy;
+    if (policy === undefined) return { ignored };
+    const report = ({ section: { place, lines } }: Resource, reason: string): PolicyChoice => {
+      const others = [...highest, ...lower].flatMap((each) => each.policy.section.lines);
+      const nodes = [...new Set([...lines, ...others])].map(({ node }) => node);
+      return { unread: { setting: 'a policy', place, node: listOf(nodes, place), reason } };
+    };
+    const unsure = highest.find(
+      ({ matches, isComplete, priority }) =>
+        !matches(known) || !isComplete || (Number.isNaN(priority) && matching.length > 1),
+    );
+    if (unsure) return report(unsure.policy, 'its pattern is too complex, or the files do not show whether it matches');
+    if (dependsOnType) return { policy, ...report(policy, 'it depends on the queue type, which is not set') };
+    const rival = highest.find((each) => describeDefinition(each.policy) !== describeDefinition(policy));
+    const { file, line } = policy.section.place;
+    if (rival) return report(rival.policy, `it has the priority of the one at ${file}:${line}, so either can apply`);
+    const [patch] = patches.get(policy.section.name) ?? [];
+    return patch ? report(patch, 'a patch is not merged. Pass the output of kustomize build') : { policy, ignored };
   };
 }
 
@@ -97,8 +81,8 @@ export function indexPolicies(all: readonly Resource[]): (name: string | undefin
  * The settings of a queue with those of its policies. The smaller of two limits applies. Otherwise the queue's own
  * argument does, except for the overflow of a quorum queue.
  */
-export function mergeDefinitions(own: readonly Line[], policies: readonly Resource[], type: string): readonly Line[] {
-  const inherited = policies.flatMap(listDefinition);
+export function applyPolicies(own: readonly Line[], choices: readonly PolicyChoice[], type: string): readonly Line[] {
+  const inherited = choices.flatMap(({ policy }) => (policy ? listDefinition(policy) : []));
   const overflow = type === 'quorum' ? findLine(inherited, 'overflow')?.setting : undefined;
   const kept = own.filter(({ setting }) => setting === undefined || setting !== overflow);
   const settings = new Set(kept.map(({ setting }) => setting));
@@ -113,5 +97,3 @@ export function mergeDefinitions(own: readonly Line[], policies: readonly Resour
         : line,
   );
 }
-
-export const defaultExchange = 'amq.default';

@@ -3,8 +3,7 @@ import { rabbitmqQueueKind, rabbitmqTopologyKinds } from '../../../systems/rabbi
 import { type SettingsSection, sectionOf } from '../section.ts';
 import { at, entriesOf, itemsOf, mapping, type Node, textOf } from '../tree.ts';
 
-const definitionKeys =
-  /^(?:queues|bindings|users|operator_policies|\w*(?:permissions|parameters)|(?:rabbitmq|product)_\w+)$/;
+const definitionKeys = /^(?:queues|bindings|users|\w*(?:permissions|parameters)|(?:rabbitmq|product)_\w+)$/;
 
 /**
  * Recognizes a partial export that has queues but no policies, exchanges or version. Applications also have lists named
@@ -28,7 +27,7 @@ export const isRabbitmqDefinitions = (document: Node): boolean =>
 const kindsByList = {
   vhosts: rabbitmqTopologyKinds.vhost,
   policies: rabbitmqTopologyKinds.policy,
-  operator_policies: rabbitmqTopologyKinds.operatorPolicy,
+  parameters: rabbitmqTopologyKinds.operatorPolicy,
   bindings: rabbitmqTopologyKinds.binding,
   queues: rabbitmqQueueKind,
 };
@@ -38,7 +37,8 @@ export function readDefinitionSections(document: Node): readonly SettingsSection
   // An exchange shows that it routes to no queue only in an export that lists bindings.
   const lists = { ...kindsByList, ...(at(document, 'bindings') && { exchanges: rabbitmqTopologyKinds.exchange }) };
   return Object.entries(lists).flatMap(([list, kind]) =>
-    itemsOf(at(document, list)).map((item) => {
+    itemsOf(at(document, list)).flatMap((item) => {
+      if (list === 'parameters' && textOf(at(item, 'component')) !== 'operator_policy') return [];
       const [name, vhost = '/'] = [textOf(at(item, 'name')), textOf(at(item, 'vhost'))];
       const body = mapping([...version, ...entriesOf(item)], item.place);
       // `identity` tells queues apart, because names repeat across virtual hosts and one that may be secret is dropped.
