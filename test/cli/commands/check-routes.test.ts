@@ -76,7 +76,12 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
       /some routing keys/,
     ],
     ['a queue without a binding', { bindings: [toDeadLetters] }, /delivers to the queue any more/],
-    ['a classic queue', queue('billing', { arguments: { 'x-queue-type': 'classic' } }), /no longer a quorum queue/],
+    ['a classic queue', queue('billing', { arguments: { 'x-queue-type': 'classic' } }), /keep failing are dropped/],
+    [
+      'a classic queue with its own dead-letter exchange',
+      queue('billing', { arguments: { 'x-queue-type': 'classic', 'x-dead-letter-exchange': 'failed' } }),
+      /no longer a quorum queue/,
+    ],
     ['a transient dead-letter queue', queue('billing.dlq', { durable: false }), /delete a queue/],
     ['one that is deleted automatically', queue('billing.dlq', { autoDelete: true }), /delete a queue/],
     ['one that expires', deadLetters({ 'x-expires': 30 * day }), /delete a queue/],
