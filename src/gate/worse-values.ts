@@ -69,6 +69,18 @@ function compareDeadLetterRetention(base: Profile, head: Profile): readonly stri
     : [];
 }
 
+/** A handler that gives up rejects its message. The broker drops that, unless the queue has dead letters. */
+function compareRetryLimit(base: Profile, head: Profile): readonly string[] {
+  const hasNoDeadLetters =
+    head.evidence?.hasSource === true &&
+    head.evidence.route?.some(({ role }) => role === 'dead letters') !== true &&
+    !isValue(head, 'source.deadLetters', true) &&
+    !isUnknown(head, 'source.deadLetters');
+  return hasNoDeadLetters && hasTrait(head, 'source', 'amqp-queues')
+    ? compareLimit(base, head, 'consumer.retryLimit').map((change) => `${change}, and the queue has no dead-letter exchange`)
+    : [];
+}
+
 const replication: readonly InputPath[] = ['source.replicas', 'source.inSyncReplicas', 'source.stateReplicas'];
 
 /**
@@ -146,5 +158,6 @@ const listLostSafeguards = (base: Profile, head: Profile): readonly string[] =>
 export const compareValues = ({ profile: base }: Protection, { profile: head }: Protection): readonly string[] => [
   ...listLostSafeguards(base, head),
   ...compareDeadLetterRetention(base, head),
+  ...compareRetryLimit(base, head),
   ...compareCopies(base, head),
 ];

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { folderWith } from '../../cli/folder.ts';
+import { createRepository } from '../../cli/git-repository.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { below, edit, type Files, review } from '../laws/pull-request.ts';
 import * as all from './repositories.ts';
@@ -288,6 +289,34 @@ describe('a replaced queue', () => {
       expect((await review(base, head)).comment).toMatch(replaced);
     },
   );
+});
+
+describe('a listener that no longer requeues', () => {
+  const listen = (broker: Files, requeues: boolean): Files => ({
+    ...edit(broker, 'services/billing.yaml', '../broker#billing', '[../broker#billing, ../app]'),
+    'app/application.properties': `spring.rabbitmq.listener.simple.default-requeue-rejected=${requeues}\n`,
+  });
+
+  it('fails unless its queue has dead letters', async () => {
+    const { rabbitmq: bare } = repositories;
+    const kept = change(bare, '"x-max-priority":5', '"x-dead-letter-exchange":"","x-dead-letter-routing-key":"shipping"');
+    expect(await review(listen(bare, true), listen(bare, false))).toMatchObject({
+      code: 1,
+      comment: expect.stringContaining('no dead-letter exchange'),
+    });
+    expect((await review(listen(kept, true), listen(kept, false))).code).toBe(0);
+  });
+});
+
+describe('a git revision as the baseline', () => {
+  it('has the same route as a directory', async () => {
+    const head = change(change(sqs, '  raw_message_delivery = true\n', ''), 'team = "payments"', 'team = "billing"');
+    const cwd = createRepository(sqs, head);
+    const { stdout } = await runInMemory(['check', 'services', '--baseline=main', '--format=json'], { cwd, env: process.env });
+    expect(JSON.parse(stdout).changes[0].unseen).toEqual([
+      { kind: 'route', setting: 'raw_message_delivery', file: 'infra/main.tf', baseLine: 24 },
+    ]);
+  });
 });
 
 describe('a saved plan as the baseline', () => {
