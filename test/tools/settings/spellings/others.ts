@@ -122,6 +122,7 @@ spec:
       'source.deadLetters': [true, 11],
       'source.retention': [600, 12],
     },
+    findings: [['settings.not-read', 11]],
   },
   {
     name: 'a queue of RabbitMQ in Terraform',
@@ -150,7 +151,10 @@ spec:
       'source.deadLetters': [true, 10],
       'source.overflow': ['drop-head', 11],
     },
-    findings: [['broker.dead-letters-at-most-once', 9]],
+    findings: [
+      ['broker.dead-letters-at-most-once', 9],
+      ['settings.not-read', 10],
+    ],
   },
   {
     name: 'rabbitmq.conf',
