@@ -41,11 +41,11 @@ function compareArgument(base: Profile, head: Profile, [before, after]: Sides<Ro
   const [removed, added] = [subtract(before, after), subtract(after, before)];
   const first = (added.length > 0 ? added : removed).find(({ isJudged }) => !isJudged);
   if (first === undefined || (first.isImplicit && Math.min(removed.length, added.length) === 0)) return [];
-  if (added.length === 0 || removed.length === 0) return [describe(first, added.length === 0)];
+  if (before.length === 0 || after.length === 0) return [describe(first, after.length === 0)];
   // The edited line can be that of a variable.
-  const { setting, file, line } = first;
+  const { setting, file, line } = added.length > 0 ? first : (after[0] ?? first);
   const edit = locateEdit(base, head, removed, added);
-  return [edit?.line === undefined ? { setting, file, line } : edit];
+  return [edit?.line === undefined ? { setting, file, line } : { ...edit, setting }];
 }
 
 function compareResources(
@@ -65,7 +65,8 @@ function listComparable(own: Evidence, other: Evidence): readonly RouteResource[
   const { paths = [] } = other;
   const hasMorePaths = (own.paths?.length ?? 0) > paths.length && paths.every((path) => own.paths?.includes(path));
   const resources = own.listResources?.() ?? [];
-  if (!hasMorePaths) return resources;
+  // Two directories that `diff` compares have no file name in common.
+  if (!hasMorePaths || ![...other.files.keys()].some((file) => own.files.has(file))) return resources;
   return resources.map((each) => ({ ...each, arguments: each.arguments.filter(({ file }) => other.files.has(file)) }));
 }
 
@@ -92,7 +93,7 @@ export function omitRepeats(edits: readonly UnjudgedEdit[], known: readonly Unju
 
 export function listUnjudgedEdits(base: Profile, head: Profile): readonly UnjudgedEdit[] {
   const [before, after] = [base.evidence, head.evidence];
-  if (before === undefined || after === undefined) return [];
+  if (before?.listResources === undefined || after?.listResources === undefined) return [];
   const isUnedited =
     before.files.size === after.files.size && [...after.files].every(([file, hash]) => before.files.get(file) === hash);
   if (isUnedited) return [];

@@ -104,6 +104,8 @@ export function listDocumentResources(
         body,
       })),
     );
+  // A rendered chart can fill a Secret at random. The settings in one are sections.
+  if (textOf(at(node, 'kind')) === 'Secret') return [];
   if (!isKubernetes(node)) return [{ name: /(?:^|\/)values[^/]*$/.test(file) ? 'values' : holder, place, body: node }];
   const body = mapping(
     entriesOf(node).flatMap((entry) =>

@@ -10,13 +10,13 @@ import { ResourceGraph } from './resource-graph.ts';
 import { listRouteResources } from './route-text.ts';
 import { listTerraformResources } from './terraform-resources.ts';
 
-/** The files that name a broker, but none of the settings that the planner knows. */
+/** The files without settings that can still be on a route: Kubernetes manifests, and those that name a broker. */
 async function parseOthers({ parsed: { others, parse }, environment }: Collection): Promise<readonly TextDocument[]> {
   const documents: TextDocument[] = [];
   for (const { name: file, text, syntax } of others) {
     const { name = '' } = findEnvironment(file);
-    if (syntax === 'hcl' || (isStageName(name) && name !== environment) || listNamedBrokers(text).length === 0)
-      continue;
+    if (syntax === 'hcl' || (isStageName(name) && name !== environment)) continue;
+    if (!/^apiVersion:/m.test(text) && listNamedBrokers(text).length === 0) continue;
     for (const node of (await parse(file)) ?? []) documents.push({ file, syntax, node });
   }
   return documents;

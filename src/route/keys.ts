@@ -3,19 +3,17 @@ import { matchAny, splitWords } from '../systems/delivery-keys.ts';
 
 /** The one list of what cannot lose or repeat a message. Each entry matches the words of a key or a type. */
 const harmless = matchAny(
-  // Documentation and bookkeeping.
-  'tags|labels|annotations|match labels|description|display name|comments?|sid|depends on|^metadata$|api version',
-  // Credentials, which a rendered chart can generate at random.
-  '^secret$|passwords?$',
+  // Documentation, bookkeeping and rotated credentials.
+  'tags|^labels$|annotations|passwords?$|description|display name|comments?|sid|depends on|^metadata$|api version',
   // Observability.
   'logging|loggers?|log (?:level|format|group|config)|quarkus log|^management|metrics|tracing|otel|telemetry',
   'alarms?|alerts?|dashboard|service monitor|prometheus',
   // The version and size of the program, whose code is not read.
   'image|^runtime|architectures?|code uri|^code$|^filename|source code hash|s3 (?:key|object version)',
-  'memory|cpu|resources (?:limits|requests)|ephemeral storage|probe|health ?check',
+  'memory|cpu|resources (?:limits|requests)|ephemeral storage|readiness probe|horizontal pod autoscaler',
 );
 
-/** The id for the settings of a framework, which can run on any broker. */
+/** The id for what can concern any broker, such as the settings of a framework. */
 export const anyBroker = 'any';
 
 const brokers: Readonly<Record<string, RegExp>> = {
@@ -27,7 +25,7 @@ const brokers: Readonly<Record<string, RegExp>> = {
   serviceBus: matchAny('service ?bus'),
   nats: matchAny('nats|jet ?stream'),
   pulsar: matchAny('pulsar'),
-  [anyBroker]: matchAny('messaging|celery'),
+  [anyBroker]: matchAny('messaging|celery|network policy'),
 };
 
 /** The brokers that a key or a type names. */

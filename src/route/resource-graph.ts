@@ -36,13 +36,15 @@ const listIds = (node: Node): readonly string[] => {
 function listNames(type: string, { path }: Leaf, node: Node): readonly string[] {
   const words = (textOf(node) ?? '').split(/[/:',= ]+/);
   const key = [type, ...path].join(' ');
-  return words.length > 1 || concernsMessages(key) || /ref|config_?map/i.test(path.join()) ? words : [];
+  return words.length > 1 || concernsMessages(key) || /ref|config_?map|podSelector/i.test(path.join()) ? words : [];
 }
+
+const isOnRoute = ({ sections }: Vertex): boolean => sections.some(({ kind }) => kind.part !== 'store');
 
 export class ResourceGraph {
   readonly #byId = new Map<string, Vertex>();
   readonly #bySection = new Map<SettingsSection, Vertex[]>();
-  /** The resources that name a broker, but neither declare a section nor refer to one, by that broker. */
+  /** The resources that name a broker, but lead to no queue or client, by that broker. */
   readonly #loose = new Map<string, Vertex[]>();
 
   constructor(resources: readonly Resource[], sections: readonly SettingsSection[]) {
@@ -57,8 +59,9 @@ export class ResourceGraph {
     this.#assign(sections, vertices);
     const relevant = vertices.filter((each) => each.sections.length > 0 || !isHarmless([each.type ?? '']));
     this.#link(relevant);
-    for (const vertex of relevant) {
-      if ([vertex, ...vertex.targets.keys()].some((each) => each.sections.length > 0)) continue;
+    const attached = new Set(relevant.filter(isOnRoute));
+    for (const vertex of attached) for (const referrer of vertex.referrers) attached.add(referrer);
+    for (const vertex of relevant.filter((each) => each.sections.length === 0 && !attached.has(each))) {
       const keys = [vertex.type, ...vertex.leaves.flatMap(({ path }) => path)].join(' ');
       for (const broker of vertex.type === undefined ? [anyBroker] : listNamedBrokers(keys))
         append(this.#loose, broker, vertex);
@@ -90,7 +93,7 @@ export class ResourceGraph {
     const owners = new Set([...listAll(route), ...loose]);
     const own = new Set(listAll(heads));
     const isFree = ({ sections }: Vertex): boolean => sections.length === 0;
-    const isForeign = (vertex: Vertex): boolean => !isFree(vertex) && !owners.has(vertex);
+    const isForeign = (vertex: Vertex): boolean => isOnRoute(vertex) && !owners.has(vertex);
     // A program refers to much besides its queue, but it needs its role to read that.
     const isProgram = ({ sections }: Vertex): boolean =>
       sections.every(({ kind }) => ['function', 'consumer', 'producer'].includes(kind.part));

@@ -15,6 +15,9 @@ export { rejectConflicts, requestSettings } from '../../tools/settings/apply-var
 export interface SettingsArguments {
   readonly from?: readonly string[] | undefined;
   readonly table?: readonly string[] | undefined;
+  readonly baseline?: string | undefined;
+  /** The plans are compared with each other, although none is a baseline. */
+  readonly isCompared?: true;
 }
 
 /**
@@ -75,8 +78,7 @@ export class Configuration {
       this.#printNotes([
         '--from has several queues or clients, so profiles are checked with each. To select its own, give a profile the key from: PATH#NAME.',
       ]);
-    const { recordRoute } = await import('../../route/index.ts');
-    return Promise.all(variants.map(recordRoute));
+    return Promise.all(variants.map((variant) => this.#recordRoute(variant)));
   }
 
   /** Selects the one variant to use for a single plan. Undefined if no configuration files are named. */
@@ -94,7 +96,7 @@ export class Configuration {
     const { selectVariant } = await import('../../tools/settings/select-variant.ts');
     const variant = selectVariant(settingsFiles.reading, fromKey);
     this.#printNotes(describeSelection(variant, settingsFiles.reading.variants));
-    return (await import('../../route/index.ts')).recordRoute(variant);
+    return this.#recordRoute(variant);
   }
 
   /**
@@ -103,6 +105,12 @@ export class Configuration {
    */
   noteIgnoredQueues(variant: SettingsVariant | undefined): void {
     this.#printNotes(describeIgnoredQueues(variant?.ignoredQueues).map((text) => `Ignored: ${text}`));
+  }
+
+  /** Only a comparison needs the text of a route. */
+  async #recordRoute(variant: SettingsVariant): Promise<SettingsVariant> {
+    const { baseline = this.#base, isCompared = baseline !== undefined } = this.#args;
+    return isCompared ? (await import('../../route/index.ts')).recordRoute(variant) : variant;
   }
 
   /** The first entry of the profile's `from` key, which may be inherited through `extends` or `--preset`. */

@@ -19,7 +19,7 @@ export function describeUnseen(edit: UnseenEdit): Remark {
     const change =
       baseLine === undefined
         ? `(${place}) was ${isNew ? 'added' : 'edited'}`
-        : `(${place}:${baseLine} in the baseline) was deleted`;
+        : `(${place}:${baseLine} in the baseline) was removed`;
     return { about: 'Not judged', text: `${setting} ${change}. Review it yourself.` };
   }
   const earlier = baseLine === undefined ? '' : ` (line ${baseLine} in the baseline)`;

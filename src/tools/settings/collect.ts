@@ -1,5 +1,6 @@
 // Parses configuration files, applies the selected environment, and extracts their sections. A section is the
 // configuration of one queue, topic, function, client or server.
+import { posix } from 'node:path';
 import { type Fault, InputError } from '../../profile/index.ts';
 import { Cache } from './cache.ts';
 import { entriesOf, folderOf, groupByFolder, type Node, type TextDocument } from './tree.ts';
@@ -129,7 +130,7 @@ export async function collect(
   const texts = new Map<string, SourceFile>();
   const contents = new Map<string, string>();
   for (const file of files.toSorted((left, right) => (left.name < right.name ? -1 : 1))) {
-    collectFaults(faults, () => {
+    await collectFaults(faults, () => {
       const text = decodeFile(file);
       if (text === undefined) return;
       rejectBicep(file.name, text);
@@ -144,18 +145,14 @@ export async function collect(
   const relevant = new Set(selectRelevantFiles([...texts.values()]));
   for (const [index, text] of [...relevant].entries()) {
     onRead?.(index, relevant.size);
-    try {
-      allDocuments.push(
-        ...(await parseDocuments(text, texts, selectedNames)).map((document) => includedContent.expand(document)),
-      );
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      faults.push(...error.faults);
-    }
+    await collectFaults(faults, async () => {
+      const parsed = await parseDocuments(text, texts, selectedNames);
+      allDocuments.push(...parsed.map((document) => includedContent.expand(document)));
+    });
   }
   for (const [name, text] of contents) {
     if (!texts.has(name) && !includedContent.files.has(name))
-      collectFaults(faults, () => rejectUnknownSyntax(name, text));
+      await collectFaults(faults, () => rejectUnknownSyntax(name, text));
   }
   const { documents: stageDocuments, names: stages } = applyStages(
     allDocuments.filter(({ file }) => !includedContent.files.has(file)),
@@ -330,9 +327,9 @@ function listFiles(documents: readonly TextDocument[], sections: readonly Settin
 }
 
 /** Runs `work`. If it throws an `InputError`, appends the errors to `faults` instead. */
-function collectFaults(faults: Fault[], work: () => void): void {
+async function collectFaults(faults: Fault[], work: () => Promise<void> | void): Promise<void> {
   try {
-    work();
+    await work();
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     faults.push(...error.faults);
@@ -462,25 +459,14 @@ async function parseServerlessIncludes(
       const name = resolveRelativePath(path, file);
       const text = texts.get(name);
       if (text === undefined || nodesByFile.has(name)) continue;
-      try {
+      await collectFaults(faults, async () => {
         const [first] = await readSyntax(text.syntax, text.text, text.name);
         if (first !== undefined) nodesByFile.set(name, first);
-      } catch (error) {
-        if (!(error instanceof InputError)) throw error;
-        faults.push(...error.faults);
-      }
+      });
     }
   }
   return nodesByFile;
 }
 
 /** Resolves `path` against the directory of the file `from`, without accessing the file system. */
-function resolveRelativePath(path: string, from: string): string {
-  const segments = `${folderOf(from)}${path}`.split('/');
-  const parts: string[] = [];
-  for (const word of segments) {
-    if (word === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop();
-    else if (word !== '.') parts.push(word);
-  }
-  return parts.join('/');
-}
+const resolveRelativePath = (path: string, from: string): string => posix.join(folderOf(from), path);

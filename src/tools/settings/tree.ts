@@ -202,6 +202,13 @@ export const entriesOf = (node: Node | undefined): readonly SettingEntry[] =>
 
 export const isNull = (node: Node | undefined): boolean => node?.kind === 'scalar' && node.value === null;
 
+/** Replaces each item of a list, or each value of a mapping. */
+export function mapChildren(node: SettingList | SettingMapping, change: (child: Node, key: string) => Node): Node {
+  return node.kind === 'list'
+    ? { ...node, items: node.items.map((item, index) => change(item, String(index))) }
+    : { ...node, entries: node.entries.map((entry) => ({ ...entry, value: change(entry.value, entry.key) })) };
+}
+
 /** Keeps one entry for each key, with its last value. */
 export const keepLastEntries = (entries: readonly SettingEntry[]): readonly SettingEntry[] => [
   ...new Map(entries.map((entry) => [entry.key, entry])).values(),
@@ -299,13 +306,18 @@ export const findCommonValue = ([first, ...others]: readonly (Node | undefined)[
 export const isEmpty = (node: Node): boolean =>
   itemsOf(node).every((item) => item.kind === 'scalar' && (item.value ?? '') === '');
 
-export function groupByFolder(documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> {
-  const folders = new Map<string, TextDocument[]>();
-  for (const document of documents) {
-    const folder = folderOf(document.file);
-    const siblings = folders.get(folder) ?? [];
-    siblings.push(document);
-    folders.set(folder, siblings);
+export function indexBy<Item, Key>(
+  items: readonly Item[],
+  keyOf: (item: Item) => Key,
+): ReadonlyMap<Key, readonly Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const group = groups.get(keyOf(item)) ?? [];
+    group.push(item);
+    groups.set(keyOf(item), group);
   }
-  return folders;
+  return groups;
 }
+
+export const groupByFolder = (documents: readonly TextDocument[]): ReadonlyMap<string, readonly TextDocument[]> =>
+  indexBy(documents, ({ file }) => folderOf(file));

@@ -105,7 +105,7 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
     ['another queue', queue('audit', { durable: false })],
     [
       'a policy of lower priority',
-      policy('all', { pattern: '.*', priority: 0, definition: { 'consumer-timeout': day } }),
+      policy('all', { pattern: 'ing$', priority: 0, definition: { 'consumer-timeout': day } }),
     ],
     [
       'a policy for another queue',
@@ -118,7 +118,6 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
     ['a wider binding', { bindings: [['events', 'billing', 'order.#'], toDeadLetters] }],
     ['a wider binding of the dead letters', { bindings: [feed, ['failed', 'billing.dlq', '#']] }],
     ['a fanout exchange for them', { exchanges: { ...base.exchanges, failed: { type: 'fanout' } } }],
-    ['the default exchange', define({ 'dead-letter-exchange': '', 'dead-letter-routing-key': 'billing.dlq' })],
   ])('has no comment on %s', async (_name, change) => {
     expect(await review(files(), files(change))).toMatchObject({ code: 0, comment: '' });
   });
@@ -143,6 +142,7 @@ describe.each(sampleCases(formats, 3))('RabbitMQ in %s', (_format, write) => {
         bindings: [feed, ['rest', 'billing.dlq', '']],
       },
     ],
+    ['the default exchange', define({ 'dead-letter-exchange': '', 'dead-letter-routing-key': 'billing.dlq' })],
     ['dead letters that last a week', deadLetters({ 'x-message-ttl': 7 * day })],
     [
       'a limit at which they wait in their source',

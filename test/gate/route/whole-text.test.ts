@@ -34,7 +34,7 @@ describe('an edit that is not judged', () => {
       'sqs',
       '  raw_message_delivery = true\n',
       '',
-      'raw_message_delivery (infra/main.tf:24 in the baseline) was deleted',
+      'raw_message_delivery (infra/main.tf:24 in the baseline) was removed',
     ],
     ['sqs', ', "sqs:DeleteMessage"', '', 'statement.actions'],
     ['sqs', 'AWSLambdaSQSQueueExecutionRole', 'AWSLambdaBasicExecutionRole', 'policy_arn'],
@@ -61,7 +61,7 @@ describe('an edit that is not judged', () => {
       'autoCompleteMessages (app/host.json:6)',
     ],
     ['serviceBus', 'status ', 'auto_delete_on_idle = "PT10M"\nstatus ', 'auto_delete_on_idle'],
-    ['pubsub', 'resource "google_pubsub_topic_iam_member"', '#', 'in the baseline) was deleted'],
+    ['pubsub', 'resource "google_pubsub_topic_iam_member"', '#', 'in the baseline) was removed'],
     ['spring', 'enabled: true', 'enabled: false', 'retry.enabled (line 13 in the baseline)'],
     ['spring', 'virtual-host: shop', 'virtual-host: other', 'virtual-host (app/application.yml:8)'],
     ['spring', 'keep: 7d', 'keep: 1h', 'app.dedup.keep (app/application.yml:5)'],
@@ -125,6 +125,20 @@ describe('an edit that is not judged', () => {
       'apiVersion: batch/v1\nkind: CronJob\nmetadata: { name: reset }\nspec: { env: { KAFKA_RESET: "false" } }\n';
     const base = { ...repositories.strimzi, 'deploy/job.yaml': job };
     expect((await review(base, edit(base, 'deploy/job.yaml', 'false', 'true'))).comment).toContain('deploy/job.yaml:4');
+  });
+
+  it('is a network policy or an autoscaler of the consumer, but not its Service', async () => {
+    const { spring } = repositories;
+    const add = (kind: string, spec: string): Files => ({
+      ...spring,
+      'deploy/more.yaml': `apiVersion: v1\nkind: ${kind}\nmetadata: { name: more }\nspec: ${spec}\n`,
+    });
+    for (const head of [
+      add('NetworkPolicy', '{ policyTypes: [Egress] }'),
+      add('ScaledObject', '{ scaleTargetRef: { name: app } }'),
+    ])
+      expect((await review(spring, head)).comment).toContain('more (deploy/more.yaml:1) was added');
+    expect((await review(spring, add('Service', '{ selector: { app: app }, ports: [80] }'))).comment).toBe('');
   });
 
   it('is found when two resources exchange their values', async () => {
@@ -299,7 +313,11 @@ describe('a listener that no longer requeues', () => {
 
   it('fails unless its queue has dead letters', async () => {
     const { rabbitmq: bare } = repositories;
-    const kept = change(bare, '"x-max-priority":5', '"x-dead-letter-exchange":"","x-dead-letter-routing-key":"shipping"');
+    const kept = change(
+      bare,
+      '"x-max-priority":5',
+      '"x-dead-letter-exchange":"","x-dead-letter-routing-key":"shipping"',
+    );
     expect(await review(listen(bare, true), listen(bare, false))).toMatchObject({
       code: 1,
       comment: expect.stringContaining('no dead-letter exchange'),
@@ -312,10 +330,20 @@ describe('a git revision as the baseline', () => {
   it('has the same route as a directory', async () => {
     const head = change(change(sqs, '  raw_message_delivery = true\n', ''), 'team = "payments"', 'team = "billing"');
     const cwd = createRepository(sqs, head);
-    const { stdout } = await runInMemory(['check', 'services', '--baseline=main', '--format=json'], { cwd, env: process.env });
+    const { stdout } = await runInMemory(['check', 'services', '--baseline=main', '--format=json'], {
+      cwd,
+      env: { PATH: process.env['PATH'] ?? '' },
+    });
     expect(JSON.parse(stdout).changes[0].unseen).toEqual([
       { kind: 'route', setting: 'raw_message_delivery', file: 'infra/main.tf', baseLine: 24 },
     ]);
+    for (const operand of ['services', 'services/billing.yaml']) {
+      const diff = await runInMemory(['diff', 'main', operand, '--format=markdown'], {
+        cwd,
+        env: { PATH: process.env['PATH'] ?? '' },
+      });
+      expect(diff.stdout).toContain('(main:infra/main.tf:24 in the baseline) was removed');
+    }
   });
 });
 

@@ -22,6 +22,8 @@ import { mayBeRevision, withRevision } from '../../gate/revision/with-revision.t
 import { everyInput, IgnoredFlags } from '../../profile/ignored-flags.ts';
 import { loadWithNativeSettings } from '../../profile/native-settings.ts';
 import type { ProfileArguments } from '../../profile/profile-arguments.ts';
+import type { RouteResource } from '../../../model/inputs.ts';
+import type { SettingsVariant } from '../../../tools/settings/index.ts';
 import { Configuration, rejectConflicts, requestSettings } from '../../profile/settings-files.ts';
 import { runReport } from '../../report-steps.ts';
 import { exitCodes, type Verdict } from '../../verdict.ts';
@@ -180,7 +182,7 @@ async function readOperands<Result>(
 ): Promise<Result> {
   const cached = createCachedSources(io.cwd, io.filesRead);
   const sources = args.revision?.wrapSources(cached) ?? cached;
-  const configuration = new Configuration(args, io, sources);
+  const configuration = new Configuration({ ...args, isCompared: true }, io, sources);
   // Read `--from` up front, so that an error in it is reported once instead of once per profile.
   if (args.from !== undefined) await configuration.read(args.from);
   const options: OperandOptions = {
@@ -193,7 +195,7 @@ async function readOperands<Result>(
       const variant = await configuration.selectVariant(request);
       // A directory diff omits unchanged profiles, so queues that `--from` ignored are noted on standard error instead.
       if (isDirectoryDiff) configuration.noteIgnoredQueues(variant);
-      return variant;
+      return args.revision && variant ? relabelRoute(variant, args.revision) : variant;
     },
   };
   const ignoredFlags = new IgnoredFlags();
@@ -206,6 +208,13 @@ async function readOperands<Result>(
   await configuration.rejectUnusedTables();
   ignoredFlags.print(io);
   return result;
+}
+
+/** The text of a route is listed on demand, and so after the rest of a plan has got the name of its revision. */
+function relabelRoute(variant: SettingsVariant, revision: Revision): SettingsVariant {
+  const { evidence } = variant;
+  const listResources = (): readonly RouteResource[] => revision.relabel(evidence?.listResources?.() ?? []);
+  return evidence === undefined ? variant : { ...variant, evidence: { ...evidence, listResources } };
 }
 
 async function readPlans(

@@ -4,9 +4,9 @@ import { rabbitmqQueueKind } from '../../../systems/rabbitmq-settings.ts';
 import { findStageFolder } from '../environments.ts';
 import type { SettingsSection } from '../section.ts';
 import { isRabbitmqDefinitions } from '../shapes/rabbitmq.ts';
-import { at, itemsOf, type Place, type TextDocument, textOf } from '../tree.ts';
+import { indexBy, at, itemsOf, type Place, type TextDocument, textOf } from '../tree.ts';
 import { listAssignments } from '../variables/assignments.ts';
-import { groupBy, isDeployedIn, type Resource } from './rabbitmq-resources.ts';
+import { isDeployedIn, type Resource } from './rabbitmq-resources.ts';
 
 /** A value under a key such as `app.queue` or `APP_QUEUES`. */
 export interface QueueMention {
@@ -46,14 +46,14 @@ export function indexReaders(
   readonly listReaders: (queue: Resource) => readonly Place[];
   readonly linkConsumer: (section: SettingsSection) => SettingsSection;
 } {
-  const queues = groupBy(
+  const queues = indexBy(
     resources.filter(({ section }) => section.kind === rabbitmqQueueKind),
     ({ name }) => name,
   );
-  const [byQueue, byFile] = [groupBy(mentions, ({ queue }) => queue), groupBy(mentions, ({ place }) => place.file)];
+  const [byQueue, byFile] = [indexBy(mentions, ({ queue }) => queue), indexBy(mentions, ({ place }) => place.file)];
   return {
     listReaders: ({ section, name, stage }) => {
-      const own = section.kind === rabbitmqQueueKind ? (byQueue.get(name) ?? []) : [];
+      const own = section.kind === rabbitmqQueueKind ? (byQueue.get(name ?? '') ?? []) : [];
       const deployed = own.filter(({ place }) => isDeployedIn({ stage: findStageFolder(place.file) }, stage));
       return [...new Map(deployed.map(({ place }) => [place.file, place])).values()];
     },

@@ -1,8 +1,8 @@
 // Routes a message through RabbitMQ's exchanges and bindings.
 import { defaultExchange, takesAll, takesSome, toKeyPattern } from '../../../systems/routing-keys.ts';
-import { isEmpty } from '../tree.ts';
+import { indexBy, isEmpty } from '../tree.ts';
 import type { PolicyChoice } from './rabbitmq-policies.ts';
-import { groupBy, isKnown, type Resource } from './rabbitmq-resources.ts';
+import { isKnown, type Resource } from './rabbitmq-resources.ts';
 
 /** Where a message goes. */
 export interface Delivery {
@@ -37,13 +37,13 @@ export class Exchanges {
     bindings: readonly Resource[],
     choosePolicy: (name: string) => PolicyChoice,
   ) {
-    this.#declared = groupBy(exchanges, ({ name }) => name);
-    this.#bySource = groupBy(bindings, ({ read }) => read('source'));
-    this.#byKey = groupBy(
+    this.#declared = indexBy(exchanges, ({ name }) => name);
+    this.#bySource = indexBy(bindings, ({ read }) => read('source'));
+    this.#byKey = indexBy(
       bindings,
       (each) => `${each.read('source')}\n${isLiteral(readKey(each)) ? readKey(each) : '*'}`,
     );
-    this.#byQueue = groupBy(
+    this.#byQueue = indexBy(
       bindings.filter((each) => !leadsToExchange(each)),
       ({ read }) => read('destination'),
     );

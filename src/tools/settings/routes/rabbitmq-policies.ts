@@ -7,8 +7,8 @@ import {
 } from '../../../systems/rabbitmq-settings.ts';
 import { defaultExchange } from '../../../systems/routing-keys.ts';
 import { findSettingByName, type Line, type SettingsSection, type UnreadSetting } from '../section.ts';
-import { listOf, textOf } from '../tree.ts';
-import { findLine, groupBy, isKnown, type Resource } from './rabbitmq-resources.ts';
+import { indexBy, listOf, textOf } from '../tree.ts';
+import { findLine, isKnown, type Resource } from './rabbitmq-resources.ts';
 
 /** The policy that applies, if one matches. With `unread`, it is at most one that may apply. */
 export interface PolicyChoice extends Pick<SettingsSection, 'ignored'> {
@@ -35,7 +35,7 @@ export function indexPolicies(
 ): (name: string | undefined, types: readonly PolicySubject[]) => PolicyChoice {
   // A manifest that repeats the name of another one without a pattern is a Kustomize patch.
   const isPatch = ({ read, section }: Resource): boolean => read('pattern') === undefined && !section.isPartial;
-  const patches = groupBy(all.filter(isPatch), ({ section }) => section.name);
+  const patches = indexBy(all.filter(isPatch), ({ section }) => section.name);
   const policies = all
     .filter((policy) => !isPatch(policy))
     .map((policy) => {

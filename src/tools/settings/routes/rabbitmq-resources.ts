@@ -69,16 +69,3 @@ export function listResources(sections: readonly SettingsSection[]): readonly Re
 /** Whether a resource is deployed in an environment. Without one, that is production. */
 export const isDeployedIn = ({ stage: own }: Pick<Resource, 'stage'>, stage: string | undefined): boolean =>
   own === undefined || own === stage || (stage === undefined && isProduction(own));
-
-export function groupBy<Item>(
-  items: readonly Item[],
-  keyOf: (item: Item) => string | undefined,
-): ReadonlyMap<string | undefined, readonly Item[]> {
-  const groups = new Map<string | undefined, Item[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item)) ?? [];
-    group.push(item);
-    groups.set(keyOf(item), group);
-  }
-  return groups;
-}

@@ -15,11 +15,11 @@ import { isDeadLetterName, type SettingsKind } from '../../../systems/setting.ts
 import { listOwnNames } from '../identity.ts';
 import { parseSettingValue } from '../parse-value.ts';
 import { findSettingByName, type Line, markPartial, type SettingsSection, type UnreadSetting } from '../section.ts';
-import { textOf } from '../tree.ts';
+import { indexBy, textOf } from '../tree.ts';
 import { indexReaders, type QueueMention } from './queue-readers.ts';
 import { type Delivery, Exchanges } from './rabbitmq-exchanges.ts';
 import { applyPolicies, indexPolicies, listDefinition, type PolicyChoice } from './rabbitmq-policies.ts';
-import { findLine, groupBy, isDeployedIn, listResources, type Resource } from './rabbitmq-resources.ts';
+import { findLine, isDeployedIn, listResources, type Resource } from './rabbitmq-resources.ts';
 
 type Link = NonNullable<SettingsSection['links']>[number];
 type Derived = NonNullable<SettingsSection['derived']>[number];
@@ -98,13 +98,13 @@ class VirtualHost {
     });
     this.#queues = new Map(queues.map((queue) => [queue.id, queue]));
     this.#exchanges = new Exchanges(list(kinds.exchange), list(kinds.binding), (name) => choose(name, ['exchange']));
-    this.#byName = groupBy(queues, ({ name }) => name);
+    this.#byName = indexBy(queues, ({ name }) => name);
     this.#hops = new Map(queues.map((queue) => [queue, this.#listHops(queue)]));
     const returns = [...this.#hops]
       .flatMap(([one, hops]) => hops.flatMap(({ targets }) => targets.map((other) => [one, other] as const)))
       .flatMap(([one, other]) => [[one, other] as const, [other, one] as const])
       .filter(([delay, target]) => this.#isDelayQueue(delay, target));
-    this.#delayQueues = groupBy(returns, ([, target]) => target.id);
+    this.#delayQueues = indexBy(returns, ([, target]) => target.id);
   }
 
   /** The section of a resource. That of a queue gets the settings of its policies and the links of its route. */
@@ -272,7 +272,7 @@ export function connectRabbitmq(
   if (resources.length === 0) return sections;
   const servers = sections.filter(({ kind }) => kind === rabbitmqServerKind).flatMap(({ lines }) => lines);
   const serverType = textOf(findLine(servers, 'default_queue_type')?.node);
-  const [byHost, hosts] = [groupBy(resources, ({ host }) => host), new Map<string, VirtualHost>()];
+  const [byHost, hosts] = [indexBy(resources, ({ host }) => host), new Map<string, VirtualHost>()];
   const { listReaders, linkConsumer } = indexReaders(mentions, resources);
   const connected = resources.map((resource): SettingsSection => {
     const { section, id, host, stage } = resource;

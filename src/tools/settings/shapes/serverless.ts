@@ -13,6 +13,7 @@ import {
   type TextDocument,
   textOf,
   unresolved,
+  mapChildren,
 } from '../tree.ts';
 import { inheritDefaults, markDefault } from '../variables/defaults.ts';
 import {
@@ -59,13 +60,8 @@ class ServerlessScope {
 
   resolve(node: Node, depth = 0): Node {
     if (depth > maxDepth) return unresolved('circular variable reference', node.place);
-    if (node.kind === 'list') return { ...node, items: node.items.map((item) => this.resolve(item, depth + 1)) };
-    if (node.kind === 'mapping') {
-      return mapping(
-        node.entries.map((entry) => ({ ...entry, value: this.resolve(entry.value, depth + 1) })),
-        node.place,
-      );
-    }
+    if (node.kind === 'list' || node.kind === 'mapping')
+      return mapChildren(node, (each) => this.resolve(each, depth + 1));
     if (node.kind === 'expression')
       return { ...node, operands: node.operands.map((operand) => this.resolve(operand, depth + 1)) };
     if (node.kind !== 'scalar' || typeof node.value !== 'string' || !node.value.includes('${')) return node;

@@ -11,6 +11,7 @@ import {
   scalar,
   type SettingEntry,
   textOf,
+  mapChildren,
 } from '../tree.ts';
 import { addCondition } from '../variables/defaults.ts';
 import { recordSources } from './terraform-operations.ts';
@@ -47,9 +48,7 @@ function usesName(node: Node, name: string): boolean {
 /** Replaces the references that start with a name. A part without any stays the same node, and so is evaluated once. */
 function bind(node: Node, name: string, value: Node): Node {
   if (!usesName(node, name)) return node;
-  if (node.kind === 'list') return { ...node, items: node.items.map((item) => bind(item, name, value)) };
-  if (node.kind === 'mapping')
-    return { ...node, entries: node.entries.map((entry) => ({ ...entry, value: bind(entry.value, name, value) })) };
+  if (node.kind === 'list' || node.kind === 'mapping') return mapChildren(node, (each) => bind(each, name, value));
   if (node.kind !== 'expression') return node;
   const { operation, path, operands, place } = node;
   if (operation === 'reference') return pick(value, path.slice(1), place);

@@ -8,6 +8,7 @@ import {
   type SettingScalar,
   textOf,
   type VariableDefault,
+  mapChildren,
 } from '../tree.ts';
 
 export function mapScalars(
@@ -15,14 +16,9 @@ export function mapScalars(
   change: (leaf: SettingScalar, path: readonly string[]) => Node,
   path: readonly string[] = [],
 ): Node {
-  if (node.kind === 'list')
-    return { ...node, items: node.items.map((item, index) => mapScalars(item, change, [...path, String(index)])) };
-  if (node.kind !== 'mapping') return node.kind === 'scalar' ? change(node, path) : node;
-  const entries = node.entries.map((entry) => ({
-    ...entry,
-    value: mapScalars(entry.value, change, [...path, entry.key]),
-  }));
-  return { ...node, entries };
+  if (node.kind === 'list' || node.kind === 'mapping')
+    return mapChildren(node, (each, key) => mapScalars(each, change, [...path, key]));
+  return node.kind === 'scalar' ? change(node, path) : node;
 }
 
 const addDefaults = (leaf: SettingScalar, added: readonly VariableDefault[]): SettingScalar => ({
