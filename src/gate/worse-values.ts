@@ -77,7 +77,9 @@ function compareRetryLimit(base: Profile, head: Profile): readonly string[] {
     !isValue(head, 'source.deadLetters', true) &&
     !isUnknown(head, 'source.deadLetters');
   return hasNoDeadLetters && hasTrait(head, 'source', 'amqp-queues')
-    ? compareLimit(base, head, 'consumer.retryLimit').map((change) => `${change}, and the queue has no dead-letter exchange`)
+    ? compareLimit(base, head, 'consumer.retryLimit').map(
+        (change) => `${change}, and the queue has no dead-letter exchange`,
+      )
     : [];
 }
 

@@ -5,7 +5,7 @@ const profile = (from: string, window: string, more = ''): Files => ({
   'services/billing.yaml': `database: postgres\ndesign: inbox-table\nthroughput: 50/s\nwindow: ${window}\nfrom: ${from}\n${more}`,
 });
 
-export const sqs: Files = {
+const sqs: Files = {
   ...profile('../infra#billing', '15 d'),
   'infra/main.tf': `
 resource "aws_sqs_queue" "billing" {
@@ -88,7 +88,7 @@ variable "delay" {}
   'infra/policy.json': '{ "Statement": [{ "Effect": "Allow", "Action": "kms:Decrypt" }] }\n',
 };
 
-export const registry: Files = {
+const registry: Files = {
   ...profile('../infra', '15 d'),
   'infra/main.tf': `
 module "billing" {
@@ -108,7 +108,7 @@ module "worker" {
 `,
 };
 
-export const remoteModule: Files = {
+const remoteModule: Files = {
   ...profile('../infra', '7 d', 'source: sqs\n'),
   'infra/main.tf': `module "service" {
   source = "git::https://example.invalid/house.git//service?ref=v1"
@@ -119,7 +119,7 @@ export const remoteModule: Files = {
 `,
 };
 
-export const serviceBus: Files = {
+const serviceBus: Files = {
   ...profile('[../infra#billing, ../app]', '15 d'),
   'app/host.json': `{
   "functionTimeout": "00:30:00",
@@ -162,7 +162,7 @@ resource "azurerm_storage_account" "app" { account_tier = "Standard" }
 `,
 };
 
-export const pubsub: Files = {
+const pubsub: Files = {
   ...profile('../infra#billing', '15 d'),
   'infra/main.tf': `
 resource "google_pubsub_topic" "orders" { name = "orders" }
@@ -184,7 +184,7 @@ resource "google_pubsub_topic_iam_member" "forward" { topic = google_pubsub_topi
 `,
 };
 
-export const spring: Files = {
+const spring: Files = {
   ...profile('[../app, ../deploy]', '7 d'),
   'app/application.yml': `server:
   port: 8080
@@ -219,7 +219,7 @@ spec:
 `,
 };
 
-export const strimzi: Files = {
+const strimzi: Files = {
   ...profile('[../deploy#orders, ../app]', '30 d'),
   'app/consumer.properties':
     'bootstrap.servers=kafka:9092\ngroup.id=billing\nenable.auto.commit=false\nauto.offset.reset=earliest\nmax.poll.records=100\n',
@@ -251,7 +251,7 @@ spec:
 `,
 };
 
-export const sam: Files = {
+const sam: Files = {
   ...profile('../infra', '15 d'),
   'infra/template.yaml': `Parameters:
   Stage: { Type: String }
@@ -295,7 +295,7 @@ Resources:
 `,
 };
 
-export const serverless: Files = {
+const serverless: Files = {
   ...profile('../infra', '15 d'),
   'infra/serverless.yml': `service: billing
 custom: { concurrency: 10, site: one }
@@ -323,7 +323,7 @@ resources:
 `,
 };
 
-export const arm: Files = {
+const arm: Files = {
   ...profile('../infra#billing', '15 d'),
   'infra/main.json': `{
   "parameters": { "ns": { "type": "string" } },
@@ -344,7 +344,7 @@ export const arm: Files = {
 `,
 };
 
-export const rabbitmq: Files = {
+const rabbitmq: Files = {
   ...profile('../broker#billing', '7 d'),
   'broker/definitions.json': JSON.stringify({
     rabbit_version: '4.2.5',
@@ -361,7 +361,7 @@ export const rabbitmq: Files = {
   }),
 };
 
-export const compose: Files = {
+const compose: Files = {
   ...profile('../deploy/compose.yaml', '30 d'),
   'deploy/compose.yaml': `services:
   billing:
@@ -376,4 +376,19 @@ export const compose: Files = {
     image: nginx
     ports: ['80:80']
 `,
+};
+
+export const repositories = {
+  sqs,
+  registry,
+  remoteModule,
+  serviceBus,
+  pubsub,
+  spring,
+  strimzi,
+  sam,
+  serverless,
+  arm,
+  rabbitmq,
+  compose,
 };

@@ -3,9 +3,8 @@ import { folderWith } from '../../cli/folder.ts';
 import { createRepository } from '../../cli/git-repository.ts';
 import { runInMemory } from '../../cli/program.ts';
 import { below, edit, type Files, review } from '../laws/pull-request.ts';
-import * as all from './repositories.ts';
+import { repositories } from './repositories.ts';
 
-const repositories = { ...all };
 const { sqs, remoteModule, serviceBus } = repositories;
 
 type Edit = readonly [repository: keyof typeof repositories, from: string, to: string];
@@ -334,9 +333,9 @@ describe('a git revision as the baseline', () => {
       cwd,
       env: { PATH: process.env['PATH'] ?? '' },
     });
-    expect(JSON.parse(stdout).changes[0].unseen).toEqual([
-      { kind: 'route', setting: 'raw_message_delivery', file: 'infra/main.tf', baseLine: 24 },
-    ]);
+    expect(JSON.parse(stdout)).toMatchObject({
+      changes: [{ unseen: [{ kind: 'route', setting: 'raw_message_delivery', file: 'infra/main.tf', baseLine: 24 }] }],
+    });
     for (const operand of ['services', 'services/billing.yaml']) {
       const diff = await runInMemory(['diff', 'main', operand, '--format=markdown'], {
         cwd,
