@@ -1,6 +1,6 @@
 // Compares the route of a message in the baseline's configuration files (`base`) with that after the change (`head`).
 import type { SettingEdit } from '../model/index.ts';
-import type { MessageFilter, Profile, QueueName, RouteStep } from '../model/inputs.ts';
+import type { MessageFilter, Profile, RouteStep } from '../model/inputs.ts';
 import { matchesAll } from '../systems/message-filters.ts';
 import { listSampleKeys, overlap } from '../systems/routing-keys.ts';
 import { locateEdit } from './edit-location.ts';
@@ -104,14 +104,15 @@ function narrowsFeeds(base: Profile, head: Profile): boolean {
 /** Whether a queue of the baseline is gone, and one of another name is in its place. Another environment has its own. */
 function replacesQueue(base: Profile, head: Profile): boolean {
   const { declared = [], scope } = head.evidence ?? {};
-  const known = new Set(base.evidence?.declared?.map((name) => JSON.stringify(name)));
-  // A queue that both sides have is another one, whatever its unknown parts are.
-  const mayBe = (name: QueueName, other: QueueName): boolean =>
-    isSameName(name, other) || (!known.has(JSON.stringify(other)) && !isOtherName(name, other));
-  const isReplaced = ({ name, setting }: RouteStep): boolean =>
-    name !== undefined &&
-    !declared.some((other) => mayBe(name, other)) &&
-    listSteps(head).some((step) => step.setting === setting && step.name !== undefined);
+  const isReplaced = ({ name, setting }: RouteStep): boolean => {
+    const names = listSteps(head).flatMap((step) => (step.setting === setting && step.name ? [step.name] : []));
+    if (name === undefined || names.length === 0 || names.some((other) => isSameName(name, other))) return false;
+    // A queue that both sides have is another one, whatever its unknown parts are.
+    const known = new Set(base.evidence?.declared?.map((each) => JSON.stringify(each)));
+    return declared.every(
+      (other) => !isSameName(name, other) && (known.has(JSON.stringify(other)) || isOtherName(name, other)),
+    );
+  };
   return scope?.environment === base.evidence?.scope?.environment && listSteps(base).some(isReplaced);
 }
 

@@ -55,9 +55,8 @@ function compareResources(
 ): readonly UnjudgedEdit[] {
   const [was = [], is = []] = [before, after].map((side) => side.flatMap((each) => each.arguments));
   const edits = pairBy([was, is], ({ key }) => key).flatMap((pair) => compareArgument(base, head, pair));
-  // A resource of which nothing is judged is named as a whole when it is added or deleted.
-  const isWhole = (before.length === 0 || after.length === 0) && [...was, ...is].every(({ isJudged }) => !isJudged);
-  return isWhole && edits.length > 1 ? [...before, ...after].map((each) => describe(each, after.length === 0)) : edits;
+  const isWhole = (before.length === 0 || after.length === 0) && edits.length > 1;
+  return isWhole ? [...before, ...after].map((each) => describe(each, after.length === 0)) : edits;
 }
 
 /** The resources of one side, without the files that only its own `from` names. Those were not edited. */

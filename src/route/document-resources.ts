@@ -1,4 +1,6 @@
 // Splits the documents of every format except Terraform and Spring into resources.
+import { posix } from 'node:path';
+import { listOrigins } from '../tools/settings/excerpts.ts';
 import { evaluateResources, isArmTemplate } from '../tools/settings/shapes/azure.ts';
 import {
   isCloudFormationTemplate,
@@ -12,6 +14,7 @@ import { type IncludeReader, isServerless, openService } from '../tools/settings
 import {
   at,
   entriesOf,
+  folderOf,
   itemsOf,
   mapping,
   type Node,
@@ -61,12 +64,30 @@ function listServiceResources(
     itemsOf(at(node, key))
       .flatMap((part) => entriesOf(scope.resolve(part)))
       .map((entry) => describe(type, entry));
+  // The provider has the role, network and environment of every function.
+  const role: SettingEntry = {
+    key: 'role',
+    place: node.place,
+    value: { kind: 'resource', id: `${file}#service provider`, place: node.place },
+  };
   return [
     ...listTemplateResources(resources, scope, file),
-    ...listBlock('function', 'functions'),
+    ...listBlock('function', 'functions').map((each) => ({
+      ...each,
+      body: mapping([role, ...entriesOf(each.body)], each.place),
+    })),
     ...listBlock('construct', 'constructs'),
     ...entriesOf(node).flatMap((entry) => (entry.key === 'provider' ? describe('service', entry) : [])),
   ];
+}
+
+/** Patterns of the files that a service includes by a path with a variable, as `config/${sls:stage}.yml`. */
+export function listVariableIncludes({ file, node }: TextDocument): readonly RegExp[] {
+  const texts = isServerless(node) ? listOrigins(node).flatMap((each) => textOf(each) ?? []) : [];
+  return texts
+    .flatMap((text) => /\$\{file\(([^)]*\$\{[^)]*)\)/.exec(text)?.[1] ?? [])
+    .map((path) => posix.join(folderOf(file), path.trim()).split(/\$\{.*\}/))
+    .map((parts) => new RegExp(`^${parts.map((part) => part.replaceAll(/\W/g, '\\$&')).join('(.+)')}$`));
 }
 
 /** @param siblings all documents in the same directory */
@@ -80,7 +101,8 @@ export function listDocumentResources(
   const embedded = siblings.flatMap((each) => (each.file === file ? (each.embedded ?? []) : []));
   const node = embedded.length === 0 ? document.node : omitEmbedded(document.node, new Set(embedded));
   const { place } = node;
-  if (disabled !== undefined || isOwnProfile(node)) return [];
+  // An included file is compared as part of its service.
+  if (disabled !== undefined || isOwnProfile(node) || readFile(file, '') !== undefined) return [];
   if (isCloudFormationTemplate(node)) return listTemplateResources(node, openTemplateScope(document, siblings), file);
   if (isServerless(node)) return listServiceResources(document, readFile, requested);
   if (isArmTemplate(node))
@@ -106,7 +128,8 @@ export function listDocumentResources(
     );
   // A rendered chart can fill a Secret at random. The settings in one are sections.
   if (textOf(at(node, 'kind')) === 'Secret') return [];
-  if (!isKubernetes(node)) return [{ name: /(?:^|\/)values[^/]*$/.test(file) ? 'values' : holder, place, body: node }];
+  if (!isKubernetes(node))
+    return [{ name: holder, place, body: node, hasVariables: /(?:^|\/)values[^/]*$/.test(file) }];
   const body = mapping(
     entriesOf(node).flatMap((entry) =>
       entry.key === 'metadata' ? entriesOf(entry.value) : entry.key === 'kind' ? [] : entry,

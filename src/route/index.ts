@@ -1,34 +1,50 @@
 // Records the whole text of a service's route, which a comparison with a baseline needs besides the settings that were
 // read. Nothing in this folder knows the meaning of a setting. A variant is one queue with its clients.
 import type { Collection, ParsedFiles } from '../tools/settings/collect.ts';
-import { findEnvironment, isStageName } from '../tools/settings/environments.ts';
+import { findEnvironment, isProduction, isStageName } from '../tools/settings/environments.ts';
 import type { SettingsVariant } from '../tools/settings/index.ts';
-import { folderOf, groupByFolder, type TextDocument } from '../tools/settings/tree.ts';
-import { listDocumentResources } from './document-resources.ts';
+import { folderOf, groupByFolder, type Node, type TextDocument } from '../tools/settings/tree.ts';
+import { listDocumentResources, listVariableIncludes } from './document-resources.ts';
 import { listNamedBrokers } from './keys.ts';
+import type { Resource } from './resource.ts';
 import { ResourceGraph } from './resource-graph.ts';
 import { listRouteResources } from './route-text.ts';
 import { listTerraformResources } from './terraform-resources.ts';
 
-/** The files without settings that can still be on a route: Kubernetes manifests, and those that name a broker. */
-async function parseOthers({ parsed: { others, parse }, environment }: Collection): Promise<readonly TextDocument[]> {
-  const documents: TextDocument[] = [];
-  for (const { name: file, text, syntax } of others) {
-    const { name = '' } = findEnvironment(file);
-    if (syntax === 'hcl' || (isStageName(name) && name !== environment)) continue;
-    if (!/^apiVersion:/m.test(text) && listNamedBrokers(text).length === 0) continue;
-    for (const node of (await parse(file)) ?? []) documents.push({ file, syntax, node });
-  }
-  return documents;
+/** What the readers did not parse or not use, although it can be on a route. */
+interface OtherFiles {
+  /** Kubernetes manifests, and the files that name a broker. */
+  readonly documents: readonly TextDocument[];
+  /** The files that a Serverless service may include. */
+  readonly variables: readonly Resource[];
 }
 
-function buildGraph({ parsed, sections }: Collection, others: readonly TextDocument[]): ResourceGraph {
+async function parseOthers({ parsed, environment = 'prod', scanned }: Collection): Promise<OtherFiles> {
+  const isDeployed = (name = ''): boolean =>
+    !isStageName(name) || name === environment || (isProduction(name) && isProduction(environment));
+  const parse = async (file: string): Promise<readonly Node[]> => (await parsed.parse(file)) ?? [];
+  const patterns = parsed.documents.flatMap(listVariableIncludes);
+  const [documents, variables]: [TextDocument[], Resource[]] = [[], []];
+  for (const file of scanned)
+    if (patterns.some((pattern) => pattern.test(file) && isDeployed(pattern.exec(file)?.[1])))
+      for (const body of await parse(file))
+        variables.push({ name: undefined, place: body.place, body, hasVariables: true });
+  for (const { name: file, text, syntax } of parsed.others) {
+    if (syntax === 'hcl' || !isDeployed(findEnvironment(file).name)) continue;
+    if (!/^apiVersion:/m.test(text) && listNamedBrokers(text).length === 0) continue;
+    for (const node of await parse(file)) documents.push({ file, syntax, node });
+  }
+  return { documents, variables };
+}
+
+function buildGraph({ parsed, sections }: Collection, others: OtherFiles): ResourceGraph {
   const { scopes, bodies, readInclude, selectedNames } = parsed;
-  const documents = [...parsed.documents, ...others];
+  const documents = [...parsed.documents, ...others.documents];
   const folders = groupByFolder(documents);
   const resources = [
     ...[...scopes].flatMap(([scope, blocks]) => listTerraformResources(scope, blocks)),
     ...bodies.map((body) => ({ name: undefined, place: body.place, body })),
+    ...others.variables,
     ...documents.flatMap((each) =>
       listDocumentResources(each, folders.get(folderOf(each.file)) ?? [], readInclude, selectedNames),
     ),

@@ -5,9 +5,9 @@ import { matchAny, splitWords } from '../systems/delivery-keys.ts';
 const harmless = matchAny(
   // Documentation, bookkeeping and rotated credentials.
   'tags|^labels$|annotations|passwords?$|description|display name|comments?|sid|depends on|^metadata$|api version',
-  // Observability.
-  'logging|loggers?|log (?:level|format|group|config)|quarkus log|^management|metrics|tracing|otel|telemetry',
-  'alarms?|alerts?|dashboard|service monitor|prometheus',
+  // Observability, and browsers.
+  'logging|loggers?|log (?:level|format|group|config|retention in days)|quarkus log|^management|metrics|tracing|otel|telemetry',
+  'alarms?|alerts?|dashboard|service monitor|prometheus|sentry|cors',
   // The version and size of the program, whose code is not read.
   'image|^runtime|architectures?|code uri|^code$|^filename|source code hash|s3 (?:key|object version)',
   'memory|cpu|resources (?:limits|requests)|ephemeral storage|readiness probe|horizontal pod autoscaler',

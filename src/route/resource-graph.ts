@@ -26,7 +26,7 @@ function append<Key, Item>(index: Map<Key, Item[]>, key: Key, item: Item): void 
 export const listPlaces = (node: Node): readonly Place[] =>
   listOrigins(node).flatMap((each) => (each.kind === 'scalar' && each.from ? [each.place, each.from] : each.place));
 
-const listIds = (node: Node): readonly string[] => {
+export const listIds = (node: Node): readonly string[] => {
   if (node.kind === 'resource') return [node.id];
   if (node.kind === 'unresolved') return node.refersTo === undefined ? [] : [node.refersTo];
   return [...(textOf(node) ?? '').matchAll(/<([^<>]+)>/g)].map(([, id = '']) => id);
@@ -108,22 +108,23 @@ export class ResourceGraph {
   }
 
   #assign(sections: readonly SettingsSection[], vertices: readonly Vertex[]): void {
-    const byPlace = new Map<Place, Vertex[]>();
+    const [byPlace, files] = [new Map<Place, Vertex[]>(), new Map<Place, Vertex[]>()];
     for (const vertex of vertices)
       for (const place of new Set([
         vertex.place,
         ...vertex.leaves.flatMap(({ trail, node }) => [...trail, node.place]),
       ]))
-        append(byPlace, place, vertex);
+        for (const index of vertex.id === undefined ? [byPlace, files] : [byPlace]) append(index, place, vertex);
     for (const section of sections) {
       const { ids, place, lines, otherLines = [], block } = section;
       const named = ids.slice(0, 1).flatMap((id) => this.find(id) ?? []);
-      const locate = (places: readonly Place[]): readonly Vertex[] => places.flatMap((each) => byPlace.get(each) ?? []);
       const all = [...lines, ...otherLines];
       const owners = [
-        ...(named.length > 0 ? named : locate([place, ...all.map((line) => line.place)])),
+        ...(named.length > 0
+          ? named
+          : [place, ...all.map((line) => line.place)].flatMap((each) => byPlace.get(each) ?? [])),
         // A file of variables declares a section too, unlike a resource whose attribute the section uses.
-        ...locate(all.flatMap(({ node }) => listPlaces(node))).filter(({ id }) => id === undefined),
+        ...all.flatMap(({ node }) => listPlaces(node)).flatMap((each) => files.get(each) ?? []),
       ];
       for (const owner of new Set(owners)) {
         if (owner.call !== undefined && owner.call !== block?.call?.instance) continue;
@@ -142,10 +143,12 @@ export class ResourceGraph {
     }
     for (const vertex of vertices) {
       const file = vertex.id?.replace(/#.*/, '');
+      // The readers have already followed the names in the resources that they know.
+      const usesNames = vertex.id === undefined || vertex.sections.length === 0;
       for (const leaf of vertex.leaves) {
         const targets = listOrigins(leaf.node).flatMap((node) => [
           ...listIds(node).flatMap((id) => this.find(id) ?? this.find(`${file}#${id}`) ?? []),
-          ...listNames(vertex.type ?? '', leaf, node).flatMap((name) => byName.get(name) ?? []),
+          ...(usesNames ? listNames(vertex.type ?? '', leaf, node) : []).flatMap((name) => byName.get(name) ?? []),
         ]);
         for (const target of targets.filter((each) => each !== vertex)) {
           vertex.targets.set(target, leaf.path.join('.'));

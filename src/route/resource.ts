@@ -6,6 +6,8 @@ import { at, entriesOf, isNull, type Node, type Place, textOf } from '../tools/s
 export interface Resource {
   /** Absent for the file of an application, which also has keys that do not concern its messages. */
   readonly type?: string;
+  /** The file sets variables whose uses are not all known, so each of its keys can concern messages. */
+  readonly hasVariables?: boolean;
   readonly name: string | undefined;
   /** The id by which references find it. The ids of its sections start with it. */
   readonly id?: string;

@@ -9,7 +9,7 @@ import { hash, listExcerpts } from '../tools/settings/excerpts.ts';
 import { findDeclaredName, type SettingsSection, type UnreadSetting } from '../tools/settings/section.ts';
 import { splitText } from '../tools/settings/text-parts.ts';
 import { folderOf, normalizeSettingName, scalar } from '../tools/settings/tree.ts';
-import { listPlaces, type ResourceGraph, type Vertex } from './resource-graph.ts';
+import { listIds, listPlaces, type ResourceGraph, type Vertex } from './resource-graph.ts';
 import { type Leaf, listArguments, listLeaves } from './resource.ts';
 import { listFeeds } from '../tools/settings/routes/routes.ts';
 import { indexJudgedLines } from './judged-lines.ts';
@@ -20,10 +20,28 @@ interface Context {
   readonly hashes: Evidence['files'];
 }
 
+/** The queues that get what an event source or a subscription gives up on, with their consumers. */
+const listFailureQueues = (
+  senders: readonly SettingsSection[],
+  { graph, links }: Context,
+): readonly SettingsSection[] =>
+  senders
+    .flatMap(({ lines }) =>
+      lines.flatMap(({ setting, node }) => (setting?.relation === undefined ? listIds(node) : [])),
+    )
+    .flatMap((id) => graph.find(id)?.sections.filter(({ ids }) => ids.includes(id)) ?? [])
+    .flatMap((target) => (target.kind.part === 'source' ? [target, ...links.referrers(target, 'queue')] : []));
+
 /** The sections of a plan, and those that deliver to its queue, give access to it or lead its dead letters on. */
-function listSections(all: readonly Alternative[], links: Links): ReadonlySet<SettingsSection> {
-  const feeds = all.flatMap(({ part, heads: [queue] }) => (part === 'source' && queue ? listFeeds(queue, links) : []));
-  const sections = new Set([...sectionsIn(all.filter(({ part }) => part !== 'store')), ...feeds]);
+function listSections(all: readonly Alternative[], context: Context): ReadonlySet<SettingsSection> {
+  const { links } = context;
+  const [queue, ...consumers] = all.find(({ part }) => part === 'source')?.heads ?? [];
+  const feeds = queue ? listFeeds(queue, links) : [];
+  const sections = new Set([
+    ...sectionsIn(all.filter(({ part }) => part !== 'store')),
+    ...feeds,
+    ...listFailureQueues([...consumers, ...feeds], context),
+  ]);
   for (const section of sections) {
     const steps = ['exchange', 'policy', 'retry', 'dead-letter step'].flatMap((each) => links.targets(section, each));
     for (const each of [...links.referrers(section, 'access'), ...steps]) sections.add(each);
@@ -64,13 +82,13 @@ function toArgument({ path, place, node }: Leaf, isJudged: boolean, { graph, has
 }
 
 /** The arguments of a resource that none of its sections has. */
-function listRest({ leaves, sections, type, name }: Vertex): readonly Leaf[] {
+function listRest({ leaves, sections, type, hasVariables }: Vertex): readonly Leaf[] {
   const lines = sections.flatMap((each) => each.lines.filter(({ setting }) => setting || each.kind.part !== 'store'));
   const taken = new Set(lines.flatMap(({ place, node }) => [place, ...listPlaces(node)]));
   return leaves.filter(
     ({ path, trail, node }) =>
       ![...trail, node.place].some((place) => taken.has(place)) &&
-      (type !== undefined || name === 'values' || concernsMessages(path.join(' '))),
+      (type !== undefined || hasVariables === true || concernsMessages(path.join(' '))),
   );
 }
 
@@ -81,7 +99,7 @@ export function listRouteResources(
   context: Context,
 ): readonly RouteResource[] {
   const { graph, links } = context;
-  const sections = listSections(all, links);
+  const sections = listSections(all, context);
   const [queue] = all.find(({ part }) => part === 'source')?.heads ?? [];
   const isJudged = indexJudgedLines(all, sections, links);
   const ofSections = [...sections].map((section): RouteResource => {
@@ -103,7 +121,11 @@ export function listRouteResources(
   const heads = all.flatMap(({ part, heads: own }) => (part === 'source' || part === 'consumer' ? own : []));
   const ofResources = [...graph.listConnected(sections, heads)].map((vertex): RouteResource => {
     const { type, name = '', place, address } = vertex;
-    const rest = listRest(vertex).map((leaf) => toArgument(leaf, false, context));
+    const rest = listRest(vertex).map((leaf) => ({
+      ...toArgument(leaf, false, context),
+      // A key such as `enabled` says little without its resource.
+      setting: printKey(name === '' || leaf.path.length > 1 ? leaf.path : [name, ...leaf.path]),
+    }));
     // Terraform deletes a queue whose address changes.
     const hasQueue = vertex.sections.some((each) => each.kind.part === 'source' && sections.has(each));
     const leaf = address && hasQueue && { path: ['address'], place, node: scalar(address.text, place), trail: [] };

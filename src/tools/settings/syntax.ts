@@ -186,7 +186,8 @@ export const toLoosePattern = (name: string): string =>
 const settingsMarkers = new RegExp(
   [
     'spring[._:]',
-    // The events of a function in the Serverless Framework.
+    // The events of a function in the Serverless Framework, and the files that may have them.
+    String.raw`\$\{file\(`,
     'sqs',
     'batchSize',
     'startingPosition',

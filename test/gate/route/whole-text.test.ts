@@ -304,6 +304,50 @@ describe('a replaced queue', () => {
   );
 });
 
+describe('a Serverless service in several files', () => {
+  const base: Files = {
+    'services/billing.yaml':
+      'database: postgres\ndesign: inbox-table\nthroughput: 5/s\nwindow: 15 d\nfrom: ../infra#Orders\n',
+    'infra/serverless.yml': `service: billing
+custom: { own: '\${file(./config/\${sls:stage}.yml)}' }
+provider: { name: aws, vpc: { subnetIds: [a] } }
+functions: ['\${file(./functions.yml)}']
+resources: ['\${file(./resources.yml)}']
+`,
+    'infra/config/prod.yml': 'limit: 20\n',
+    'infra/config/dev.yml': 'limit: 2\n',
+    'infra/functions.yml': `worker:
+  reservedConcurrency: \${self:custom.own.limit}
+  events:
+    - stream: { type: kinesis, arn: !GetAtt Orders.Arn, destinations: { onFailure: { arn: !GetAtt Failures.Arn } } }
+other:
+  events:
+    - stream: { type: kinesis, arn: !GetAtt Clicks.Arn, maximumRetryAttempts: 7 }
+`,
+    'infra/resources.yml': `Resources:
+  Orders: { Type: 'AWS::Kinesis::Stream' }
+  Clicks: { Type: 'AWS::Kinesis::Stream' }
+  Failures: { Type: 'AWS::SQS::Queue', Properties: { MessageRetentionPeriod: 604800 } }
+`,
+  };
+
+  it.each([
+    ['limit: 20', 'limit: 0', 'limit (infra/config/prod.yml:1)'],
+    ['[a]', '[b]', 'vpc.subnetIds (infra/serverless.yml:3)'],
+    ['604800', '3600', 'MessageRetentionPeriod (infra/resources.yml:4)'],
+  ])('names the edit of %s to %s', async (from, to, named) => {
+    expect((await review(base, change(base, from, to))).comment).toContain(named);
+  });
+
+  it.each([
+    ['limit: 2\n', 'limit: 1\n'],
+    ['Attempts: 7', 'Attempts: 8'],
+    ['service: billing', '# sqs\nservice: billing'],
+  ])('has no comment on the edit of %j to %j', async (from, to) => {
+    expect(await review(base, change(base, from, to))).toMatchObject({ code: 0, comment: '' });
+  });
+});
+
 describe('a listener that no longer requeues', () => {
   const listen = (broker: Files, requeues: boolean): Files => ({
     ...edit(broker, 'services/billing.yaml', '../broker#billing', '[../broker#billing, ../app]'),
