@@ -4,13 +4,13 @@ import { matchAny, splitWords } from '../systems/delivery-keys.ts';
 /** The one list of what cannot lose or repeat a message. Each entry matches the words of a key or a type. */
 const harmless = matchAny(
   // Documentation, bookkeeping and rotated credentials.
-  'tags|^labels$|annotations|passwords?$|description|display name|comments?|sid|depends on|^metadata$|api version',
+  '(?:\\w+ )?tags|^labels$|annotations|passwords?$|description|display name|comments?|sid|depends on|^metadata$|api version',
   // Observability, and browsers.
-  'logging|loggers?|log (?:level|format|group|config|retention in days)|quarkus log|^management|metrics|tracing|otel|telemetry',
+  'logging|loggers?|log (?:level|format|group|config|retention in days)|quarkus log|^management$|metrics|tracing|otel|telemetry',
   'alarms?|alerts?|dashboard|service monitor|prometheus|sentry|cors',
   // The version and size of the program, whose code is not read.
-  'image|^runtime|architectures?|code uri|^code$|^filename|source code hash|s3 (?:key|object version)',
-  'memory|cpu|resources (?:limits|requests)|ephemeral storage|readiness probe|horizontal pod autoscaler',
+  'image(?: uri| tag| pull policy)?$|^runtime|architectures?|code uri|^code$|^filename|source code hash|s3 (?:key|object version)',
+  'memory(?: size)?$|cpu|resources (?:limits|requests)|ephemeral storage|readiness probe|horizontal pod autoscaler',
 );
 
 /** The id for what can concern any broker, such as the settings of a framework. */
@@ -44,19 +44,32 @@ const delivery = matchAny(
 export const concernsMessages = (key: string): boolean =>
   delivery.test(splitWords(key)) || listNamedBrokers(key).length > 0;
 
-/** A logger or a metric is often named after the client that it observes. */
-const observers = matchAny('logging|log level|quarkus log|^management|alarms?|alerts?');
+/** The blocks that a queue or its consumer can have. Any other word below one is likely a name, as that of a channel. */
+const attachments = /tags|labels|annotations|probe/;
 
-/**
- * Whether an edit to a key or a resource needs no review. A later word about messages outweighs a harmless one, because
- * a channel can be named `metrics`, and a label can select the cluster of a topic.
- */
-export const isHarmless = (path: readonly string[]): boolean =>
-  path.some((key, index) => {
-    const words = splitWords(key);
-    const match = harmless.exec(words);
-    if (match === null) return false;
-    return (
-      observers.test(match[0]) || !concernsMessages([words.slice(match.index), ...path.slice(index + 1)].join(' '))
-    );
-  });
+/** A logger is often named after the client that it observes. */
+const observers = /logg|quarkus log|management/;
+
+/** Whether a whole key names a harmless block, as `logging` does but `image-resizer` does not. */
+function isHarmlessBlock(key: string, above: readonly string[], below: readonly string[]): boolean {
+  const words = splitWords(key).replace(/ config(?:uration)?$/, '');
+  if (harmless.exec(words)?.[0] !== words) return false;
+  if (!attachments.test(words) && concernsMessages(above.join(' '))) return false;
+  // A label can select the cluster of a topic.
+  return observers.test(words) || !concernsMessages(below.join(' '));
+}
+
+/** Whether an edit to a key, or to a resource of a type, needs no review. */
+export function isHarmless(path: readonly string[]): boolean {
+  const keys = path.flatMap((key) => key.split('.'));
+  const last = splitWords(keys.at(-1) ?? '');
+  const match = harmless.exec(last);
+  if (match !== null && (last.startsWith('logging ') || !concernsMessages(last.slice(match.index)))) return true;
+  // A block can have two keys, as `quarkus.log` has.
+  return keys.some((_key, start) =>
+    [start + 1, start + 2].some(
+      (end) =>
+        end <= keys.length && isHarmlessBlock(keys.slice(start, end).join(' '), keys.slice(0, start), keys.slice(end)),
+    ),
+  );
+}
