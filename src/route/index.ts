@@ -3,6 +3,7 @@
 import type { Collection, ParsedFiles } from '../tools/settings/collect.ts';
 import { findEnvironment, isProduction, isStageName } from '../tools/settings/environments.ts';
 import type { SettingsVariant } from '../tools/settings/index.ts';
+import { isTerraform, readTerraform } from '../tools/settings/shapes/terraform.ts';
 import { folderOf, groupByFolder, type Node, type TextDocument } from '../tools/settings/tree.ts';
 import { listDocumentResources, listVariableIncludes } from './document-resources.ts';
 import { listNamedBrokers } from './keys.ts';
@@ -17,6 +18,8 @@ interface OtherFiles {
   readonly documents: readonly TextDocument[];
   /** The files that a Serverless service may include. */
   readonly variables: readonly Resource[];
+  /** Terraform modules that name a broker, but have no resource that the planner knows. */
+  readonly scopes: ParsedFiles['scopes'];
 }
 
 async function parseOthers({ parsed, environment = 'prod', scanned }: Collection): Promise<OtherFiles> {
@@ -29,12 +32,17 @@ async function parseOthers({ parsed, environment = 'prod', scanned }: Collection
     if (patterns.some((pattern) => pattern.test(file) && isDeployed(pattern.exec(file)?.[1])))
       for (const body of await parse(file))
         variables.push({ name: undefined, place: body.place, body, hasVariables: true });
+  const namesBroker = (text: string): boolean => listNamedBrokers(text).length > 0;
+  const usesTerraform = parsed.others.some(({ syntax, text }) => syntax === 'hcl' && namesBroker(text));
   for (const { name: file, text, syntax } of parsed.others) {
-    if (syntax === 'hcl' || !isDeployed(findEnvironment(file).name)) continue;
-    if (!/^apiVersion:/m.test(text) && listNamedBrokers(text).length === 0) continue;
-    for (const node of await parse(file)) documents.push({ file, syntax, node });
+    const isRelevant =
+      syntax === 'hcl'
+        ? usesTerraform
+        : isDeployed(findEnvironment(file).name) && (/^apiVersion:/m.test(text) || namesBroker(text));
+    if (isRelevant) for (const node of await parse(file)) documents.push({ file, syntax, node });
   }
-  return { documents, variables };
+  const { scopes } = readTerraform(documents.filter(isTerraform), parsed.others, parsed.selectedNames);
+  return { documents: documents.filter((each) => !isTerraform(each)), variables, scopes };
 }
 
 function buildGraph({ parsed, sections }: Collection, others: OtherFiles): ResourceGraph {
@@ -42,7 +50,7 @@ function buildGraph({ parsed, sections }: Collection, others: OtherFiles): Resou
   const documents = [...parsed.documents, ...others.documents];
   const folders = groupByFolder(documents);
   const resources = [
-    ...[...scopes].flatMap(([scope, blocks]) => listTerraformResources(scope, blocks)),
+    ...[...scopes, ...others.scopes].flatMap(([scope, blocks]) => listTerraformResources(scope, blocks)),
     ...bodies.map((body) => ({ name: undefined, place: body.place, body })),
     ...others.variables,
     ...documents.flatMap((each) =>

@@ -37,7 +37,7 @@ export function listNamedBrokers(text: string): readonly string[] {
 const delivery = matchAny(
   'consum(?:e|ers?)|listeners?|workers?|queues?|topics?|subscri\\w+|messag\\w+|streams?|events?|channels?|brokers?',
   'retry|retries|redeliver\\w*|redrive|dead ?letters?|dl[qt]|n?ack\\w*|offsets?|visibility|shutdown|keda|dapr|celery',
-  'dedup\\w*|idempoten\\w+|inbox|outbox',
+  'dedup\\w*|idempoten\\w+|inbox|outbox|transactions?',
 );
 
 /** Whether a key in an application's configuration belongs to its messaging, and not to another part of it. */
@@ -62,6 +62,8 @@ function isHarmlessBlock(key: string, above: readonly string[], below: readonly 
 /** Whether an edit to a key, or to a resource of a type, needs no review. */
 export function isHarmless(path: readonly string[]): boolean {
   const keys = path.flatMap((key) => key.split('.'));
+  // Quarkus applies such a key only in development and in tests.
+  if (/^%(?:dev|test)$/.test(keys[0] ?? '')) return true;
   const last = splitWords(keys.at(-1) ?? '');
   const match = harmless.exec(last);
   if (match !== null && (last.startsWith('logging ') || !concernsMessages(last.slice(match.index)))) return true;

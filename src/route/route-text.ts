@@ -124,7 +124,7 @@ export function listRouteResources(
     const rest = listRest(vertex).map((leaf) => ({
       ...toArgument(leaf, false, context),
       // A key such as `enabled` says little without its resource.
-      setting: printKey(name === '' || leaf.path.length > 1 ? leaf.path : [name, ...leaf.path]),
+      setting: printKey(name === '' || printKey(leaf.path).includes('.') ? leaf.path : [name, ...leaf.path]),
     }));
     // Terraform deletes a queue whose address changes.
     const hasQueue = vertex.sections.some((each) => each.kind.part === 'source' && sections.has(each));

@@ -4,6 +4,7 @@ import type { RelevantBlocks } from '../tools/settings/shapes/terraform-contents
 import { addKey } from '../tools/settings/shapes/terraform-names.ts';
 import type { TerraformScope } from '../tools/settings/shapes/terraform-scope.ts';
 import { at, entriesOf, mapping, type Node } from '../tools/settings/tree.ts';
+import { listNamedBrokers } from './keys.ts';
 import type { Resource } from './resource.ts';
 
 /** A known `count` or `for_each` is left out, because each of its instances is compared. */
@@ -25,7 +26,7 @@ const listMovedLabels = ({ module }: TerraformScope): readonly string[] =>
 /** Every resource, data source and call, except for the calls that are entered or reported as not read. */
 export function listTerraformResources(
   scope: TerraformScope,
-  { calls, unreadCalls }: RelevantBlocks,
+  { calls, unreadCalls }: Pick<RelevantBlocks, 'calls' | 'unreadCalls'>,
 ): readonly Resource[] {
   const callers = scope.listCalls();
   const moved = new Set([scope, ...callers.map(({ caller }) => caller)].flatMap(listMovedLabels));
@@ -33,6 +34,13 @@ export function listTerraformResources(
   return [...scope.module.blocks].flatMap(([name, entry]) => {
     if (/^(?:var|local|output)\./.test(name) || skipped.has(entry)) return [];
     if (scope.explainDisabled(entry.value) !== undefined) return [];
+    // The readers enter only a module with resources that they know.
+    const callee = name.startsWith('module.') ? scope.module.callees.get(entry.key) : undefined;
+    if (callee && listNamedBrokers([...callee.blocks.keys()].join(' ')).length > 0)
+      return scope
+        .listInstances(entry.value)
+        .flatMap((instance) => scope.enter(entry, instance) ?? [])
+        .flatMap((inner) => listTerraformResources(inner, { calls: [], unreadCalls: [] }));
     const isMoved = [...callers.map(({ block }) => block), entry].some(({ key }) => moved.has(key));
     return scope.listInstances(entry.value).map(({ key, body }): Resource => ({
       type: name.slice(0, -entry.key.length - 1),

@@ -1,9 +1,7 @@
-import { printPlace } from '../../gate/setting-edits.ts';
+import { needsReview, printPlace } from '../../gate/setting-edits.ts';
 import type { UnseenEdit } from '../../model/index.ts';
 import { nameKey } from '../../profile/input-names.ts';
 import type { Remark } from './remarks.ts';
-
-const about = 'Not checked';
 
 /**
  * Describes a configuration edit that the compared plans do not reflect: the file is no longer listed in the profile,
@@ -12,6 +10,7 @@ const about = 'Not checked';
  */
 export function describeUnseen(edit: UnseenEdit): Remark {
   const { kind, setting, file, baseLine, isNew, input = '', base = 'not set', head = 'not set' } = edit;
+  const about = needsReview(edit) ? 'Not judged' : 'Not checked';
   if (kind === 'removed-path')
     return { about, text: `The key "from" no longer names ${file}, so edits to those files are not checked.` };
   const place = printPlace(edit);
@@ -20,7 +19,7 @@ export function describeUnseen(edit: UnseenEdit): Remark {
       baseLine === undefined
         ? `(${place}) was ${isNew ? 'added' : 'edited'}`
         : `(${place}:${baseLine} in the baseline) was removed`;
-    return { about: 'Not judged', text: `${setting} ${change}. Review it yourself.` };
+    return { about, text: `${setting} ${change}. Review it yourself.` };
   }
   const earlier = baseLine === undefined ? '' : ` (line ${baseLine} in the baseline)`;
   const review = ['Review it yourself.', edit.advice ?? []].flat().join(' ');

@@ -10,7 +10,7 @@ const nameSection = ({ kind, container, name = container }: SettingsSection): st
   [kind.name, name ?? []].flat().join(' ');
 
 /** One setting can give several inputs. */
-const countSettings = (values: readonly ReadValue[]): number =>
+const countSettings = (values: readonly Pick<ReadValue, 'setting' | 'place'>[]): number =>
   new Set(values.map(({ setting, place }) => `${setting} ${place.file}:${place.line}`)).size;
 
 export function describeScope(
@@ -25,12 +25,15 @@ export function describeScope(
   const deadLetters = source?.evaluations.findLast(({ isDeadLetter }) => isDeadLetter)?.section;
   const environment = applied ?? (queue && findStageFolder((queue.block?.call ?? queue).place.file));
   const read = [...values.values(), ...repeats];
+  const unlimited = all
+    .flatMap(({ evaluations }) => evaluations)
+    .flatMap((each) => each.unlimited.filter(({ place }) => place !== each.section.place));
   return {
     ...(queue?.kind.part === 'source' && { source: nameSection(queue) }),
     ...(consumer && { consumer: nameSection(consumer) }),
     ...(deadLetters && { deadLetters: deadLetters.name ?? deadLetters.kind.name }),
     ...(environment !== undefined && { environment }),
-    read: countSettings(read.filter(({ isDefault }) => !isDefault)),
+    read: countSettings([...read.filter(({ isDefault }) => !isDefault), ...unlimited]),
     defaults: countSettings(read.filter(({ isDefault }) => isDefault)),
   };
 }

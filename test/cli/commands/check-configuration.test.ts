@@ -248,7 +248,7 @@ describe('a change with settings that cannot be read', () => {
   ])('reports as not checked an edit that is hidden by %s', async (_name, write, place) => {
     const [base, head] = ['600', '700'].map((value) => ({ [profile]: service('../infra'), ...write(value) }));
     const { comment, json } = await review(base ?? {}, head ?? {});
-    expect(comment).toContain(`Not checked: An edit to ${place}`);
+    expect(comment).toContain(`Not judged: An edit to ${place}`);
     expect(comment).not.toContain('practices.');
     expect(json.changes?.[0]?.unseen).toMatchObject([{ kind: 'unread' }]);
     expect(JSON.stringify(json) + comment).not.toMatch(/\b700\b(?<!,700)/);

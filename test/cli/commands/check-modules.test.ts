@@ -48,7 +48,7 @@ describe('an edit to one call of a Terraform module', () => {
     const data = 'data "aws_ssm_parameter" "keep" {\nname = "/short"\n}\n';
     const before = { ...edit(base, root, '518400', 'data.aws_ssm_parameter.keep.value'), 'envs/prod/data.tf': data };
     const { comment } = await check(before, edit(before, 'envs/prod/data.tf', 'short', 'long'));
-    expect(comment).toContain('Not checked: An edit to envs/prod/data.tf:2');
+    expect(comment).toContain('Not judged: An edit to envs/prod/data.tf:2');
   });
 
   it('is named in the fix if it removes an object whose values are all defaults', async () => {
@@ -127,7 +127,7 @@ describe('a module that is not read', () => {
   it.each(['timeout', 'redrive_policy', 'log_retention_hours', 'vpc_visibility_timeout', 'alarm_queues', 'size'])(
     'is named for an edit to %s',
     async (argument) => {
-      expect(await change('acme/worker/aws', argument)).toMatch(/Not checked: .*other\.tf:4.* module "worker"/);
+      expect(await change('acme/worker/aws', argument)).toMatch(/Not judged: .*other\.tf:4.* module "worker"/);
     },
   );
 

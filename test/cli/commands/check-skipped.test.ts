@@ -95,14 +95,14 @@ describe('infrastructure in code', () => {
     ['bin/shop.ts:2', '3', '1'],
   ])('the comment names an edit to %s', async (place, from, to) => {
     const { code, comment } = await review(base, edit(base, `stack/${place.replace(/:.*/, '')}`, from, to));
-    expect(comment).toContain(`Not checked: An edit to stack/${place} affects infrastructure code`);
+    expect(comment).toContain(`Not judged: An edit to stack/${place} affects infrastructure code`);
     expect(code).toBe(0);
   });
 
   test('the comment names an edit to a large app', async () => {
     const large = edit(base, 'stack/lib/jobs.ts', 'new', `${'step();\n'.repeat(70_000)}new`);
     const { comment } = await review(large, edit(large, 'stack/lib/limits.ts', '5', '14'));
-    expect(comment).toContain('Not checked: An edit to stack/lib/limits.ts');
+    expect(comment).toContain('Not judged: An edit to stack/lib/limits.ts');
   });
 
   test.each([

@@ -136,7 +136,7 @@ describe('an edit to a call', () => {
 
   it('is named if it changes a function whose mappings are not read', async () => {
     const before = toFiles(callQueue(usual) + callFunction(usual, 'event_source_mapping = var.sources'));
-    expect((await review(before, edit(before, root, '= 300', '= 900'))).comment).toContain('Not checked');
+    expect((await review(before, edit(before, root, '= 300', '= 900'))).comment).toContain('Not judged');
     expect((await review(before, edit(before, root, '256', '512'))).comment).toBe('');
   });
 });

@@ -3,6 +3,7 @@ import { isHarmless } from '../../../src/route/keys.ts';
 
 it.each([
   'tags.team',
+  '%dev.mp.messaging.incoming.orders.connector',
   'queues.billing.tags.team',
   'stackTags.team',
   'labels.app.kubernetes.io/version',

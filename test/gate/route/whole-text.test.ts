@@ -140,6 +140,17 @@ describe('an edit that is not judged', () => {
     expect((await review(spring, add('Service', '{ selector: { app: app }, ports: [80] }'))).comment).toBe('');
   });
 
+  it.each(['main.tf', 'topic/main.tf'])('is found in %s, although no Terraform resource is known', async (file) => {
+    const topic = 'resource "pulsar_namespace" "shop" {\n  policy = "producer_request_hold"\n}\n';
+    const base = {
+      ...edit(remoteModule, 'services/billing.yaml', 'sqs', 'pulsar'),
+      'infra/main.tf': 'module "shop" {\n  source = "./topic"\n}\n',
+      [`infra/${file}`]: topic,
+    };
+    const { comment } = await review(base, change(base, 'producer_request_hold', 'consumer_backlog_eviction'));
+    expect(comment).toContain(`shop.policy (infra/${file}:2) was edited`);
+  });
+
   it('is found when two resources exchange their values', async () => {
     const base = change(sqs, 'name                      = "billing-dead"', 'name = "billing-dead"\ndelay_seconds = 5');
     const head = change(change(base, 'delay_seconds = 5', 'delay_seconds = 0'), 'delay = 0\n', 'delay = 5\n');
