@@ -29,7 +29,7 @@ function pairResources(sides: Sides<RouteResource>): readonly Sides<RouteResourc
   ];
 }
 
-type UnjudgedEdit = SettingEdit & Pick<UnseenEdit, 'baseLine' | 'isNew'>;
+type UnjudgedEdit = SettingEdit & Pick<UnseenEdit, 'baseLine' | 'isNew' | 'isResource'>;
 
 const describe = ({ setting, file, line }: RouteArgument | RouteResource, isDeleted: boolean): UnjudgedEdit => ({
   setting,
@@ -56,7 +56,9 @@ function compareResources(
   const [was = [], is = []] = [before, after].map((side) => side.flatMap((each) => each.arguments));
   const edits = pairBy([was, is], ({ key }) => key).flatMap((pair) => compareArgument(base, head, pair));
   const isWhole = (before.length === 0 || after.length === 0) && edits.length > 1;
-  return isWhole ? [...before, ...after].map((each) => describe(each, after.length === 0)) : edits;
+  return isWhole
+    ? [...before, ...after].map((each) => ({ ...describe(each, after.length === 0), isResource: true }))
+    : edits;
 }
 
 /** The resources of one side, without the files that only its own `from` names. Those were not edited. */

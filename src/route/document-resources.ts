@@ -24,6 +24,8 @@ import {
 } from '../tools/settings/tree.ts';
 import type { Resource } from './resource.ts';
 
+export const isValuesFile = (file: string): boolean => /(?:^|\/)values[^/]*$/.test(file);
+
 /** Removes the strings that are parsed as files of their own. */
 function omitEmbedded(node: Node, keys: ReadonlySet<string | undefined>): Node {
   if (node.kind !== 'mapping') return node;
@@ -128,8 +130,7 @@ export function listDocumentResources(
     );
   // A rendered chart can fill a Secret at random. The settings in one are sections.
   if (textOf(at(node, 'kind')) === 'Secret') return [];
-  if (!isKubernetes(node))
-    return [{ name: holder, place, body: node, hasVariables: /(?:^|\/)values[^/]*$/.test(file) }];
+  if (!isKubernetes(node)) return [{ name: holder, place, body: node, hasVariables: isValuesFile(file) }];
   const body = mapping(
     entriesOf(node).flatMap((entry) =>
       entry.key === 'metadata' ? entriesOf(entry.value) : entry.key === 'kind' ? [] : entry,

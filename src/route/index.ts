@@ -5,7 +5,7 @@ import { findEnvironment, isProduction, isStageName } from '../tools/settings/en
 import type { SettingsVariant } from '../tools/settings/index.ts';
 import { isTerraform, readTerraform } from '../tools/settings/shapes/terraform.ts';
 import { folderOf, groupByFolder, type Node, type TextDocument } from '../tools/settings/tree.ts';
-import { listDocumentResources, listVariableIncludes } from './document-resources.ts';
+import { isValuesFile, listDocumentResources, listVariableIncludes } from './document-resources.ts';
 import { listNamedBrokers } from './keys.ts';
 import type { Resource } from './resource.ts';
 import { ResourceGraph } from './resource-graph.ts';
@@ -14,7 +14,7 @@ import { listTerraformResources } from './terraform-resources.ts';
 
 /** What the readers did not parse or not use, although it can be on a route. */
 interface OtherFiles {
-  /** Kubernetes manifests, and the files that name a broker. */
+  /** Kubernetes manifests, the values of charts, and the files that name a broker. */
   readonly documents: readonly TextDocument[];
   /** The files that a Serverless service may include. */
   readonly variables: readonly Resource[];
@@ -38,7 +38,8 @@ async function parseOthers({ parsed, environment = 'prod', scanned }: Collection
     const isRelevant =
       syntax === 'hcl'
         ? usesTerraform
-        : isDeployed(findEnvironment(file).name) && (/^apiVersion:/m.test(text) || namesBroker(text));
+        : isDeployed(findEnvironment(file).name) &&
+          (/^apiVersion:/m.test(text) || isValuesFile(file) || namesBroker(text));
     if (isRelevant) for (const node of await parse(file)) documents.push({ file, syntax, node });
   }
   const { scopes } = readTerraform(documents.filter(isTerraform), parsed.others, parsed.selectedNames);

@@ -89,6 +89,7 @@ export const unseenEdit = v.object({
   setting: text,
   file: text,
   line: v.exactOptional(described(count, 'Absent if the line was deleted.')),
+  isResource: v.exactOptional(described(v.literal(true), 'For route: a whole resource joined or left the route.')),
   isNew: v.exactOptional(described(v.literal(true), 'For route: the baseline does not have the setting.')),
   baseLine: v.exactOptional(described(count, 'Without line: the line of the setting in the baseline.')),
   input: v.exactOptional(described(text, 'The input that hides the setting.')),
