@@ -136,7 +136,7 @@ describe('an edit that is not judged', () => {
       add('NetworkPolicy', '{ policyTypes: [Egress] }'),
       add('ScaledObject', '{ scaleTargetRef: { name: app } }'),
     ])
-      expect((await review(spring, head)).comment).toContain('more (deploy/more.yaml:1) was added');
+      expect((await review(spring, head)).comment).toContain('more (deploy/more.yaml:1) is new on the route');
     expect((await review(spring, add('Service', '{ selector: { app: app }, ports: [80] }'))).comment).toBe('');
   });
 
