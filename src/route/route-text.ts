@@ -143,7 +143,10 @@ export function listRouteResources(
       label: setting,
       setting,
       ...place,
-      arguments: listArguments({ body, place }).map((leaf) => toArgument(leaf, false, context)),
+      arguments: listArguments({ body, place }).map((leaf) => ({
+        ...toArgument(leaf, false, context),
+        setting: `${setting} ${printKey(leaf.path)}`,
+      })),
     })),
   );
   return [...ofSections, ...ofResources, ...ofModules];

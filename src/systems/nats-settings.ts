@@ -45,7 +45,7 @@ const defineStreamKind = (
         ),
       ],
     },
-    { ...directSetting(['num_replicas', 'replicas'], 'count', 'source.replicas'), zero: 'default' },
+    { ...directSetting(['num_replicas', 'replicas'], 'count', 'source.replicas'), zero: 1 },
     {
       names: ['mirror.name'],
       ignoredValues: /./,

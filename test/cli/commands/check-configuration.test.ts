@@ -148,8 +148,7 @@ describe('a change with settings that cannot be read', () => {
   it('fails a shorter window while a delay is unread, and passes a longer one', async () => {
     const base = edit(literal, 'infra/queues.tf', days5, 'var.keep');
     const { code, fixes } = await check(base, edit(base, profile, '7 d', '1 d'));
-    const fix =
-      'Fix: set window back to 7 d. To keep the shorter window, state source.deadLetterRetention in the profile.';
+    const fix = 'Fix: set window to 7 d. To keep the shorter window, state source.deadLetterRetention in the profile.';
     expect({ code, fixes }).toEqual({ code: 1, fixes: [fix] });
     expect((await check(base, edit(base, profile, '7 d', '6 d\nsource.deadLetterRetention: 5 d'))).code).toBe(0);
     expect((await check(base, edit(base, profile, '7 d', '17 d'))).code).toBe(0);
@@ -245,12 +244,12 @@ describe('a change with settings that cannot be read', () => {
       (value) => ({ 'infra/a.tf': queue('a', days5), 'infra/b.tf': `a = ${value} {{\n` }),
       'infra/b.tf',
     ],
-  ])('reports as not checked an edit that is hidden by %s', async (_name, write, place) => {
+  ])('reports as not judged an edit that is hidden by %s', async (_name, write, place) => {
     const [base, head] = ['600', '700'].map((value) => ({ [profile]: service('../infra'), ...write(value) }));
     const { comment, json } = await review(base ?? {}, head ?? {});
-    expect(comment).toContain(`Not judged: An edit to ${place}`);
+    expect(comment.match(/Not judged: .*/g)?.filter((text) => !text.includes(place))).toEqual([]);
     expect(comment).not.toContain('practices.');
-    expect(json.changes?.[0]?.unseen).toMatchObject([{ kind: 'unread' }]);
+    expect(json.profiles[0]?.needsReview).toBe(true);
     expect(JSON.stringify(json) + comment).not.toMatch(/\b700\b(?<!,700)/);
   });
 });

@@ -124,14 +124,22 @@ describe('a module that is not read', () => {
   const change = async (source: string, argument: string): Promise<string> =>
     (await check(withCall(source, `${argument} = 1`), withCall(source, `${argument} = 2`))).comment;
 
-  it.each(['timeout', 'redrive_policy', 'log_retention_hours', 'vpc_visibility_timeout', 'alarm_queues', 'size'])(
-    'is named for an edit to %s',
-    async (argument) => {
-      expect(await change('acme/worker/aws', argument)).toMatch(/Not judged: .*other\.tf:4.* module "worker"/);
-    },
-  );
+  it.each([
+    'timeout',
+    'redrive_policy',
+    'log_retention_hours',
+    'vpc_visibility_timeout',
+    'alarm_queues',
+    'size',
+    'policy_statements',
+    'kms_key_arn',
+  ])('is named for an edit to %s', async (argument) => {
+    expect(await change('acme/worker/aws', argument)).toContain(
+      `Not judged: module "worker" ${argument} (envs/prod/other.tf:4) was edited`,
+    );
+  });
 
-  it.each(['queue_tags', 'description', 'memory_size', 'policy_statements', 'dlq_alarm_threshold', 'kms_key_arn'])(
+  it.each(['queue_tags', 'description', 'memory_size', 'dlq_alarm_threshold'])(
     'gets no comment for an edit to %s',
     async (argument) => {
       expect(await change('acme/worker/aws', argument)).toBe('');

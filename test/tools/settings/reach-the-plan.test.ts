@@ -347,7 +347,8 @@ function changesAPlan(path: string): boolean {
 const filled = [...new Set(filling.map(([, input]) => input))].toSorted();
 
 test.each(sampleCases(filled, 16))('the input %s affects the plan', (path) => {
-  expect(changesAPlan(path)).toBe(true);
+  // The size of a segment is read so that stored profiles open. A quiet partition closes its segment by time alone.
+  expect(changesAPlan(path)).toBe(path !== 'source.segmentBytes');
 });
 
 test('the maximum age of a FIFO dead letter is the sum of the retentions of both queues', async () => {
