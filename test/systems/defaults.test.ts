@@ -74,7 +74,7 @@ function listNewRisks(base: Plan, service: Service, values: Service) {
   const configured = new Set([
     ...base.selected.conditions.flatMap(({ setting, input }) => (setting === undefined ? [] : input)),
     // Most clients set a prefetch, so the broker's unlimited one is a step of the plan and not a finding.
-    ...base.verdict.requirements.flatMap(({ id, inputs = [] }) => (id === 'prefetch-is-limited' ? inputs : [])),
+    ...base.verdict.requirements.flatMap(({ id, inputs }) => (id === 'prefetch-is-limited' ? inputs : [])),
     ...listSetup(base.profile, designOf(base.selected)).flatMap(({ id, metBy }) => [
       metBy?.path,
       // Flink's own timeout exceeds the broker's maximum, which this requirement says.
