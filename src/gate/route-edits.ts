@@ -49,12 +49,11 @@ export function listRouteEdits(base: Profile, head: Profile): readonly RouteEdit
   });
 }
 
-/** Whether a step names another queue, although the old one may still exist or the names may be equal when deployed. */
-const changesQueue = (base: Profile, head: Profile, setting: string): boolean =>
-  listSteps(base).some(({ name, setting: own }) => {
-    const names = listSteps(head).flatMap((step) => (step.setting === own && step.name ? [step.name] : []));
-    return own === setting && name !== undefined && names.length > 0 && !names.some((each) => isSameName(each, name));
-  });
+/** Whether the change has another queue in the place of a step, which may still be the same one when deployed. */
+function isRenamed({ name, setting }: RouteStep, head: Profile): boolean {
+  const names = listSteps(head).flatMap((step) => (step.setting === setting && step.name ? [step.name] : []));
+  return name !== undefined && names.length > 0 && !names.some((other) => isSameName(name, other));
+}
 
 /** Which messages an exchange gets is unknown, so a binding to another one cannot be judged. */
 function bindsNewOrigin(base: Profile, head: Profile): boolean {
@@ -67,7 +66,8 @@ export const listOpenRouteEdits = (base: Profile, head: Profile): readonly Setti
   listRouteEdits(base, head)
     .filter(({ role, setting, hasAdded }) => {
       if (role === 'reader') return hasAdded && listSteps(base, role).length > 0;
-      return role === 'feed' ? bindsNewOrigin(base, head) : changesQueue(base, head, setting);
+      if (role === 'feed') return bindsNewOrigin(base, head);
+      return listSteps(base).some((step) => step.setting === setting && isRenamed(step, head));
     })
     .map(({ setting, file, line }) => ({ setting, file, ...(line !== undefined && { line }) }));
 
@@ -104,9 +104,9 @@ function narrowsFeeds(base: Profile, head: Profile): boolean {
 /** Whether a queue of the baseline is gone, and one of another name is in its place. Another environment has its own. */
 function replacesQueue(base: Profile, head: Profile): boolean {
   const { declared = [], scope } = head.evidence ?? {};
-  const isReplaced = ({ name, setting }: RouteStep): boolean => {
-    const names = listSteps(head).flatMap((step) => (step.setting === setting && step.name ? [step.name] : []));
-    if (name === undefined || names.length === 0 || names.some((other) => isSameName(name, other))) return false;
+  const isReplaced = (step: RouteStep): boolean => {
+    const { name } = step;
+    if (name === undefined || !isRenamed(step, head)) return false;
     // A queue that both sides have is another one, whatever its unknown parts are.
     const known = new Set(base.evidence?.declared?.map((each) => JSON.stringify(each)));
     return declared.every(

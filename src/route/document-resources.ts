@@ -15,6 +15,7 @@ import {
   at,
   entriesOf,
   folderOf,
+  isValuesFile,
   itemsOf,
   mapping,
   type Node,
@@ -23,8 +24,6 @@ import {
   textOf,
 } from '../tools/settings/tree.ts';
 import type { Resource } from './resource.ts';
-
-export const isValuesFile = (file: string): boolean => /(?:^|\/)values[^/]*$/.test(file);
 
 /** Removes the strings that are parsed as files of their own. */
 function omitEmbedded(node: Node, keys: ReadonlySet<string | undefined>): Node {

@@ -3,6 +3,7 @@
 import { anyBroker, concernsMessages, isHarmless, listNamedBrokers } from './keys.ts';
 import { listOrigins } from '../tools/settings/excerpts.ts';
 import { findDeclaredName, type SettingsSection } from '../tools/settings/section.ts';
+import { append } from '../tools/settings/shapes/spring-files.ts';
 import { type Node, type Place, textOf } from '../tools/settings/tree.ts';
 import { type Leaf, listArguments, type Resource } from './resource.ts';
 
@@ -14,12 +15,6 @@ export interface Vertex extends Resource {
   /** The resources that it refers to, each with the key that does. */
   readonly targets: Map<Vertex, string>;
   readonly referrers: Set<Vertex>;
-}
-
-function append<Key, Item>(index: Map<Key, Item[]>, key: Key, item: Item): void {
-  const items = index.get(key) ?? [];
-  items.push(item);
-  index.set(key, items);
 }
 
 /** Where a value is written, and where its variables are. */

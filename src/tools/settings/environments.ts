@@ -4,6 +4,7 @@ import { quoteForShell } from '../../errors/shell-word.ts';
 import { groupBy } from '../../report/group-by.ts';
 import type { SettingsFile } from './syntax.ts';
 import {
+  isValuesFile,
   folderOf,
   itemsOf,
   type Node,
@@ -296,7 +297,7 @@ const mayAccompany = (file: string, name: string, active: readonly string[], isN
   active.some(isStage) &&
   (isNamed
     ? !isStage(name) || active.some((stage) => name.startsWith(stage))
-    : /(?:^|\/)values[^/]*$/.test(file) && !isStage(name) && !isForDevelopment(name));
+    : isValuesFile(file) && !isStage(name) && !isForDevelopment(name));
 
 const markFileDependent: typeof markEnvironmentDependent = (name, _source, place) =>
   unresolved(

@@ -10,6 +10,8 @@ export interface Place {
 /** The directory of a path with its trailing slash, or an empty string if the path has no directory. */
 export const folderOf = (file: string): string => file.slice(0, file.lastIndexOf('/') + 1);
 
+export const isValuesFile = (file: string): boolean => /(?:^|\/)values[^/]*$/.test(file);
+
 /** The default of a variable, which a deployment can replace. */
 export interface VariableDefault {
   readonly kind: 'terraform' | 'environment' | 'parameter' | 'helm';

@@ -9,6 +9,7 @@ import {
   maxNestingDepth,
   entriesOf,
   findIgnoringCase,
+  isValuesFile,
   mapping,
   type SettingMapping,
   walkMappings,
@@ -177,8 +178,7 @@ function matchKinds(body: SettingMapping, parentPath: string, { client, name }: 
  * something else, such as `persistence` or the subchart `kafka`, and must not disable the section.
  */
 const dropUnrelatedEnabledKey = (body: SettingMapping, parentPath: string): SettingMapping =>
-  /(?:^|\/)values[^/]*$/.test(body.place.file) &&
-  !/consumer|producer|stream|listener|worker|connector|queue|topic/i.test(parentPath)
+  isValuesFile(body.place.file) && !/consumer|producer|stream|listener|worker|connector|queue|topic/i.test(parentPath)
     ? { ...body, entries: body.entries.filter(({ key }) => key !== 'enabled') }
     : body;
 

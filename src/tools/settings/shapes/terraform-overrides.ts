@@ -1,6 +1,6 @@
 // Terraform merges the blocks of override.tf and *_override.tf into those of the same name in their directory.
 import { groupBy } from '../../../report/group-by.ts';
-import { entriesOf, folderOf, type Node, type SettingEntry, type TextDocument } from '../tree.ts';
+import { entriesOf, folderOf, mapChildren, type Node, type SettingEntry, type TextDocument } from '../tree.ts';
 import { labelCounts } from './terraform-json.ts';
 import { isModuleFile } from './terraform-modules.ts';
 
@@ -19,11 +19,7 @@ function mapBodies(node: Node, change: (body: Node, address: string) => Node, pa
   const labels = kind === undefined ? 0 : labelCounts.get(kind);
   if (labels === undefined || node.kind !== 'mapping') return node;
   if (path.length > labels) return change(node, `${folderOf(node.place.file)}\n${path.join('.')}`);
-  const entries = node.entries.map((entry) => ({
-    ...entry,
-    value: mapBodies(entry.value, change, [...path, entry.key]),
-  }));
-  return { ...node, entries };
+  return mapChildren(node, (each, key) => mapBodies(each, change, [...path, key]));
 }
 
 /** An argument or nested block replaces all those of its name, so the last file that has the name wins. */
