@@ -5,10 +5,9 @@ import { type Design, type DesignContext, oncePerDesign } from '../designs/desig
 import type { KeyPlace } from '../designs/key-place.ts';
 import {
   compileOnce,
+  defineLookups,
   evaluateWorksheet,
   type FixedValue,
-  type FixedValues,
-  prepareWorksheet,
   type Worksheet,
 } from '../evaluation/worksheet.ts';
 import type { Sheet } from '../formula/compile.ts';
@@ -35,21 +34,34 @@ export const holdsEffect = memoize(
     (!keysAreSeparate(profile) && choice(profile, 'effect.kind') !== 'broker-write'),
 );
 
-function listLimits(machine: Machine): FixedValues {
-  const limit = (label: string, unit: Unit, value: number): FixedValue => ({
+/** A machine as the dedup store of a profile. */
+interface Host {
+  readonly machine: Machine;
+  readonly hasEffect?: boolean;
+}
+
+const lookUpLimit =
+  (label: string, unit: Unit, limit: Exclude<keyof Machine, 'name'>) =>
+  ({ machine }: Host): FixedValue => ({
     label,
     unit,
-    value: value === Infinity ? Number.NaN : value,
+    value: machine[limit] === Infinity ? Number.NaN : machine[limit],
     source: machine.name,
   });
-  return {
-    'provision.cacheBytes': limit('cache of the machine', 'B', machine.cache),
-    'provision.nodeVcpus': limit('vCPUs of the machine', '1', machine.vcpus),
-    'provision.nodeIops': limit('IOPS of the machine', '1', machine.iops),
-    'provision.nodeBandwidth': limit('disk bandwidth of the machine', 'B/s', machine.bandwidth),
-    'provision.nodeDiskBytes': limit('largest volume of the machine', 'B', machine.disk),
-  };
-}
+
+const hostLookups = defineLookups<Host>({
+  'provision.hasEffect': ({ hasEffect }) => ({
+    label: 'the effect runs in this database',
+    unit: '1',
+    value: Number(hasEffect),
+    source: '1, unless the keys are in a separate store',
+  }),
+  'provision.cacheBytes': lookUpLimit('cache of the machine', 'B', 'cache'),
+  'provision.nodeVcpus': lookUpLimit('vCPUs of the machine', '1', 'vcpus'),
+  'provision.nodeIops': lookUpLimit('IOPS of the machine', '1', 'iops'),
+  'provision.nodeBandwidth': lookUpLimit('disk bandwidth of the machine', 'B/s', 'bandwidth'),
+  'provision.nodeDiskBytes': lookUpLimit('largest volume of the machine', 'B', 'disk'),
+});
 
 const findLoadSheet = memoizeBy((profile, design: Design): Sheet => {
   const [tables, store] = [listStoredTables(profile, design), storeOf(profile)];
@@ -65,16 +77,10 @@ const findLoadSheet = memoizeBy((profile, design: Design): Sheet => {
 export function prepareLoad(context: DesignContext, design: Design, place?: KeyPlace): (machine: Machine) => Load {
   const { profile } = context;
   const [sheet, demand] = [findLoadSheet(profile, design), sizeDemand(context, design, place)];
-  const hasEffect: FixedValue = {
-    label: 'the effect runs in this database',
-    unit: '1',
-    value: Number(holdsEffect(profile)),
-    source: '1, unless the keys are in a separate store',
-  };
-  const evaluate = prepareWorksheet(sheet, demand.read);
+  const hasEffect = holdsEffect(profile);
   return (candidate) => {
     const machine = applyStatedLimits(profile, candidate);
-    const own = evaluate({ 'provision.hasEffect': hasEffect, ...listLimits(machine) });
+    const own = evaluateWorksheet(sheet, hostLookups, { machine, hasEffect }, demand.read);
     return { machine, read: own.read, listFigures: () => [...demand.listFigures(), ...own.listFigures()] };
   };
 }
@@ -91,14 +97,17 @@ export const findTargetUtilization = (profile: Profile): number =>
 export const placeLoad = (machine: Machine, load: Worksheet): Worksheet =>
   evaluateWorksheet(
     compileOnce('utilization', () => rateUtilization),
-    listLimits(machine),
+    hostLookups,
+    { machine },
     load.read,
   );
+
+const utilizationIds = Object.keys(rateUtilization);
 
 /** The highest of the CPU, IOPS and bandwidth utilization. An unknown utilization counts as 0. */
 export function findUtilization(machine: Machine, load: Worksheet): number {
   const { read } = placeLoad(machine, load);
-  return Math.max(...Object.keys(rateUtilization).map((id) => read(id) || 0));
+  return Math.max(...utilizationIds.map((id) => read(id) || 0));
 }
 
 /**

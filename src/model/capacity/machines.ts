@@ -1,3 +1,4 @@
+import { oncePer } from '../evaluation/once.ts';
 import { GiB, type Instance, isDatabaseServer, MiB, type Service, usableFraction } from '../inputs/prices.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { cachePerVcpu, findStatedCache } from '../tables/load-settings.ts';
@@ -48,8 +49,7 @@ export const typicalNodes: readonly Machine[] = [
 export const hasAssumedLimits = ({ billing }: Service, { vcpus, iops }: Instance): boolean =>
   Number.isNaN(vcpus) || (billing === 'instance' && Number.isNaN(iops));
 
-/** An instance with the fastest volume of its service. Shared storage has no I/O limit of its own. */
-export function toMachine(service: Service, instance: Instance): Machine {
+function describeInstance(service: Service, instance: Instance): Machine {
   const { rules } = service;
   const vcpus = instance.vcpus || instance.memory / (8 * GiB);
   const typical = typicalNodes.find((node) => node.vcpus >= vcpus) ?? largestNode;
@@ -66,20 +66,15 @@ export function toMachine(service: Service, instance: Instance): Machine {
   };
 }
 
-const largestMachines = new WeakMap<Service, Machine>();
+const machinesOf = oncePer((service: Service) => oncePer((instance: Instance) => describeInstance(service, instance)));
 
-/**
- * The upper limits of a single node: for each resource, the maximum over `largestNode` and the instances of the priced
- * cloud service. A price file that lists only small instances therefore does not lower the limits.
- */
-export function findLargestMachine({ pricing }: Profile): Machine {
-  const service = pricing?.service;
-  if (service === undefined || !isDatabaseServer(service)) return largestNode;
-  const known = largestMachines.get(service);
-  if (known !== undefined) return known;
+/** An instance with the fastest volume of its service. Shared storage has no I/O limit of its own. */
+export const toMachine = (service: Service, instance: Instance): Machine => machinesOf(service)(instance);
+
+const findLargestOf = oncePer((service: Service): Machine => {
   const all = [largestNode, ...service.instances.map((instance) => toMachine(service, instance))];
   const most = (limit: Exclude<keyof Machine, 'name'>): number => Math.max(...all.map((machine) => machine[limit]));
-  const largest = {
+  return {
     name: largestNode.name,
     vcpus: most('vcpus'),
     cache: most('cache'),
@@ -87,8 +82,15 @@ export function findLargestMachine({ pricing }: Profile): Machine {
     bandwidth: most('bandwidth'),
     disk: most('disk'),
   };
-  largestMachines.set(service, largest);
-  return largest;
+});
+
+/**
+ * The upper limits of a single node: for each resource, the maximum over `largestNode` and the instances of the priced
+ * cloud service. A price file that lists only small instances therefore does not lower the limits.
+ */
+export function findLargestMachine({ pricing }: Profile): Machine {
+  const service = pricing?.service;
+  return service !== undefined && isDatabaseServer(service) ? findLargestOf(service) : largestNode;
 }
 
 /**

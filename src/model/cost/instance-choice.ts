@@ -60,7 +60,7 @@ function explainServer(context: DesignContext, design: Design, quote: Quote, ins
       : ` and ${printPercent(use('provision.iopsUtilization'))} of its ${printEstimate(iops, '1')} IOPS`;
   // The instance that the effect's own writes need without dedup.
   const base = quote.base?.placement?.instance;
-  const cheaper = listUpgrades(context.profile, service, undefined).filter(
+  const cheaper = [...listUpgrades(context.profile, service, undefined)].filter(
     ({ hourly }) => hourly.amount < instance.hourly.amount,
   );
   const smallest = base === instance ? cheaper.find((size) => measureRelativeLoad(size) <= 1) : undefined;

@@ -1,5 +1,6 @@
 import { findTargetUtilization } from '../capacity/load.ts';
 import { type Machine, toMachine } from '../capacity/machines.ts';
+import { oncePer } from '../evaluation/once.ts';
 import type { Worksheet } from '../evaluation/worksheet.ts';
 import { GiB, type Instance, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
@@ -22,11 +23,15 @@ export const placeOn = (service: Service, instance: Instance, shards = 1): Place
 const sortablePrice = ({ hourly }: Instance): number =>
   Number.isNaN(hourly.amount) ? Number.MAX_VALUE : hourly.amount;
 
+const sortByPrice = oncePer(({ instances }: Service) =>
+  instances.toSorted((one, other) => sortablePrice(one) - sortablePrice(other)),
+);
+
 /**
  * The database instances with at least the cache and vCPUs of `least` and of the server that the profile states.
  * `least` comes first if it qualifies, and the others follow in order of price.
  */
-export function listUpgrades(profile: Profile, service: Service, least: Instance | undefined): readonly Instance[] {
+export function* listUpgrades(profile: Profile, service: Service, least: Instance | undefined): Iterable<Instance> {
   const floor = least && toMachine(service, least);
   const stated = Math.min(
     quantity(profile, 'inbox.memory') ?? 0,
@@ -34,14 +39,12 @@ export function listUpgrades(profile: Profile, service: Service, least: Instance
   );
   const cache = Math.max(floor?.cache ?? 0, stated);
   const vcpus = Math.max(floor?.vcpus ?? 0, quantity(profile, 'provision.existing.vcpus') ?? 0);
-  return service.instances
-    .filter((instance) => {
-      const machine = toMachine(service, instance);
-      return machine.cache >= cache && machine.vcpus >= vcpus;
-    })
-    .toSorted(
-      (one, other) => Number(other === least) - Number(one === least) || sortablePrice(one) - sortablePrice(other),
-    );
+  const qualifies = (instance: Instance): boolean => {
+    const machine = toMachine(service, instance);
+    return machine.cache >= cache && machine.vcpus >= vcpus;
+  };
+  if (least !== undefined && qualifies(least)) yield least;
+  for (const instance of sortByPrice(service)) if (instance !== least && qualifies(instance)) yield instance;
 }
 
 /**
@@ -49,7 +52,7 @@ export function listUpgrades(profile: Profile, service: Service, least: Instance
  * to. The unit price of the chosen size is not used, because it can drop when the load grows, as in a move from a
  * memory-optimized to a general-purpose instance.
  */
-export function findLowestRate(service: Service, chosen: Instance, units: (machine: Machine) => number): number {
+function findLowestRate(service: Service, chosen: Instance, units: (machine: Machine) => number): number {
   // A database only moves to more vCPUs. A cache can move to smaller nodes when it gains shards, so all sizes count.
   const least = isDatabaseServer(service) ? toMachine(service, chosen).vcpus : 0;
   let lowest = Infinity;
@@ -61,6 +64,20 @@ export function findLowestRate(service: Service, chosen: Instance, units: (machi
   // Rounded, because the `explain` command prints this value verbatim.
   return Number(lowest.toPrecision(6));
 }
+
+/** Hourly prices per unit. A GiB is one of usable memory, and a thread runs the commands of a cache. */
+export type UnitRates = Readonly<Record<'vcpu' | 'thread' | 'iops' | 'gibibyte', number>>;
+
+const ratesOf = oncePer((service: Service) =>
+  oncePer((chosen: Instance): UnitRates => ({
+    vcpu: findLowestRate(service, chosen, ({ vcpus }) => vcpus),
+    thread: findLowestRate(service, chosen, ({ vcpus }) => Math.min(1, vcpus)),
+    iops: findLowestRate(service, chosen, ({ iops }) => iops),
+    gibibyte: findLowestRate(service, chosen, ({ cache }) => cache / GiB),
+  })),
+);
+
+export const findUnitRates = (service: Service, chosen: Instance): UnitRates => ratesOf(service)(chosen);
 
 /** The threads that the commands of a cache need at the target utilization. */
 export const findCommandThreads = (profile: Profile, { read }: Worksheet): number =>

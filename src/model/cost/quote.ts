@@ -33,12 +33,13 @@ function findExcessiveSize(service: Service, read: Load['read']): number | undef
   return bytes > (service.rules.maximumGiB ?? Infinity) * GiB ? bytes : undefined;
 }
 
-function completeQuote(context: DesignContext, design: Design, load: Load, wanted: Purchase): Quote {
-  const excessiveBytes = findExcessiveSize(wanted.service, load.read);
+function completeQuote({ profile }: DesignContext, design: Design, load: Load, wanted: Purchase): Quote {
+  const { service, base } = wanted;
+  const excessiveBytes = findExcessiveSize(service, load.read);
+  const isAvailable = excessiveBytes === undefined;
   // What cannot be bought has no price.
-  const purchase = excessiveBytes === undefined ? wanted : { ...wanted, placement: undefined };
-  const { read, listFigures } = evaluateBill(context, design, load, purchase, excessiveBytes === undefined);
-  const { service, placement, base } = purchase;
+  const placement = isAvailable ? wanted.placement : undefined;
+  const { read, listFigures } = evaluateBill({ service, placement, base, profile, design, load, isAvailable });
   return {
     service,
     placement,
@@ -71,10 +72,10 @@ function buyServer(context: DesignContext, design: Design, service: Service, lea
   const cache = storeOf(profile).load === undefined ? atLimit.read('provision.memoryBytes') : 0;
   let best: Quote | undefined;
   for (const instance of listUpgrades(profile, service, least)) {
-    const machine = toMachine(service, instance);
-    if (!(machine.cache >= cache) || findUtilization(machine, atLimit) > target) continue;
     const instances = instance.hourly.amount * service.hoursPerMonth * (best?.read('cost.servers') ?? 0);
     if (best !== undefined && !(instances < best.read('cost.total'))) break;
+    const machine = toMachine(service, instance);
+    if (!(machine.cache >= cache) || findUtilization(machine, atLimit) > target) continue;
     const load = loadOn(machine);
     if (findUtilization(machine, load) > target) continue;
     const quote = completeQuote(context, design, load, { service, placement: placeOn(service, instance), base });

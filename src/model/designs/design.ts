@@ -222,9 +222,10 @@ export function oncePerDesign<Result, Context extends DesignContext = DesignCont
 ): (context: Context, design: Design) => Result {
   // Only the last context is kept, because sampling creates thousands.
   let last: Context | undefined;
-  const results = new Map<Design, Result>();
+  let results = new Map<Design, Result>();
   return (context, design) => {
-    if (context !== last) results.clear();
+    // Not `clear()`: V8 links a cleared table to its successor, and then keeps them all until a full collection.
+    if (context !== last) results = new Map();
     last = context;
     const result = results.get(design) ?? compute(context, design);
     if (context === last) results.set(design, result);

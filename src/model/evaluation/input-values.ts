@@ -58,10 +58,12 @@ type InputReader = (profile: Profile) => number;
 
 const inputReaders = new Map<string, InputReader>();
 
+const readAbsent: InputReader = () => Number.NaN;
+
 /** Deriving all inputs takes many times as long as evaluating the formulas, so each is memoized. */
 function createInputReader(name: string): InputReader {
   const derived = derivedInputs.get(name);
-  if (derived === undefined && !isInputPath(name)) return () => Number.NaN;
+  if (derived === undefined && !isInputPath(name)) return readAbsent;
   const read = memoize(derived?.value ?? ((profile) => readStated(profile, name)));
   inputReaders.set(name, read);
   return read;

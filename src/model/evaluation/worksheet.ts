@@ -1,6 +1,7 @@
 import type { Unit } from '../../units/index.ts';
-import { compileSheet, readResult, type Sheet } from '../formula/compile.ts';
+import { compileSheet, type Sheet } from '../formula/compile.ts';
 import type { Figure, ScopedDeclaration } from '../formula/figure.ts';
+import { evaluateLazily } from '../formula/on-demand.ts';
 
 /** A value that comes from a price file or a decision instead of a formula. */
 export interface FixedValue {
@@ -12,7 +13,12 @@ export interface FixedValue {
   readonly isListed?: boolean;
 }
 
-export type FixedValues = Readonly<Record<string, FixedValue>>;
+/** By id, how to look up each fixed value for a subject, such as a machine or a purchase. */
+export type Lookups<Subject> = ReadonlyMap<string, (subject: Subject) => FixedValue>;
+
+export const defineLookups = <Subject>(
+  lookups: Readonly<Record<string, (subject: Subject) => FixedValue>>,
+): Lookups<Subject> => new Map(Object.entries(lookups));
 
 /**
  * The results of a small set of formulas (a `Sheet`) for one design. The formulas can also read the workload's metrics
@@ -38,32 +44,25 @@ export function compileOnce(key: string, declare: () => Readonly<Record<string, 
   return sheet;
 }
 
-/** Evaluates the formulas. A name that they do not declare is read from `lookups`, or else with `below`. */
-export const evaluateWorksheet = (sheet: Sheet, lookups: FixedValues, below: Worksheet['read']): Worksheet =>
-  prepareWorksheet(sheet, below)(lookups);
-
-/** Like `evaluateWorksheet`, for several sets of lookups with the same names. The other names are read only once. */
-export function prepareWorksheet(sheet: Sheet, below: Worksheet['read']): (lookups: FixedValues) => Worksheet {
-  let given: readonly number[] | undefined;
-  return (lookups) => {
-    const known = given;
-    given = sheet.inputs.map((id, at) => lookups[id]?.value ?? known?.[at] ?? below(id));
-    const results = new Float64Array(sheet.figures.length);
-    sheet.evaluate(given, results);
-    return toWorksheet(sheet, lookups, (id) => readResult(sheet, results, id) ?? lookups[id]?.value ?? below(id));
-  };
-}
-
-function toWorksheet(sheet: Sheet, lookups: FixedValues, read: Worksheet['read']): Worksheet {
+/**
+ * Evaluates each formula when it is first read, because the search for a machine reads only a few of them. A name that
+ * the formulas do not declare comes from `lookups`, or else from `below`.
+ */
+export function evaluateWorksheet<Subject>(
+  sheet: Sheet,
+  lookups: Lookups<Subject>,
+  subject: Subject,
+  below: Worksheet['read'],
+): Worksheet {
+  const read = evaluateLazily(sheet, (id) => lookups.get(id)?.(subject).value ?? below(id));
   return {
     read,
     listFigures: () => [
-      ...Object.entries(lookups)
-        .filter(([id, { isListed }]) => isListed === true || sheet.inputPositions.has(id))
-        .map(([id, { isListed: _, ...lookup }]) => ({
-          ...lookup,
-          id,
-          expression: String(lookup.value),
+      ...Array.from(lookups, ([id, lookUp]) => ({ id, ...lookUp(subject) }))
+        .filter(({ id, isListed }) => isListed === true || sheet.inputPositions.has(id))
+        .map(({ isListed: _, ...fixed }) => ({
+          ...fixed,
+          expression: String(fixed.value),
           note: 'A fixed value for this design and service.',
           reads: [],
         })),

@@ -22,6 +22,8 @@ export interface Sheet {
   readonly figures: readonly SheetFigure[];
   /** The index in `figures` of each id. */
   readonly positions: ReadonlyMap<string, number>;
+  /** The code of each metric, in the order of `figures`. */
+  readonly formulas: readonly LinkedFormula[];
   readonly evaluate: Evaluate;
   /**
    * Returns a faster evaluator for the `wanted` metrics and their dependencies. It skips metrics that are not `changing`
@@ -46,7 +48,7 @@ export function readResult(
 }
 
 /** A formula linked to slots, which are indexes into one array of values: first the metrics, then the inputs. */
-interface LinkedFormula extends Formula {
+export interface LinkedFormula extends Formula {
   /** The slot that receives the result. */
   readonly slot: number;
   /** The slot of each name that the formula reads. */
@@ -146,6 +148,7 @@ export function compileSheet(
     inputPositions,
     figures,
     positions,
+    formulas: linked,
     evaluate: createIncrementalEvaluator(linked, inputs.length),
     narrowed: (wanted, changing, absentInputs = []) => {
       const absent = findAbsent(linked, Array.from(absentInputs, slotOf));
