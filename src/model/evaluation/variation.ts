@@ -1,5 +1,6 @@
 import { readResult, type Sheet, type SheetFigure } from '../formula/compile.ts';
 import { findDependencies, findDependents } from '../formula/dependencies.ts';
+import { narrowToReads } from '../formula/on-demand.ts';
 import { expireInput } from '../inputs/memoize.ts';
 import {
   drainInput,
@@ -81,6 +82,7 @@ export class Variation {
   readonly #updates: readonly Update[];
   /** By index, the intermediate value at which an input was last read. */
   readonly #lastSeen: number[] = [];
+  #readMetric = (id: string): number | undefined => readResult(this.sheet, this.numbers, id);
 
   /**
    * @param paths The inputs to vary. `set` refers to them by index.
@@ -160,6 +162,17 @@ export class Variation {
     };
   }
 
+  /** Like `evaluatorOf`, but `metric` and `read` also give any other metric, which is then evaluated on demand. */
+  openEvaluatorOf(figureIds: readonly string[]): () => void {
+    this.evaluate();
+    const changing = findDependents(this.figures, this.changingInputs);
+    const evaluate = narrowToReads(this.sheet, figureIds, changing, this.#listAbsentInputs());
+    return () => {
+      this.#updateInputs();
+      this.#readMetric = evaluate(this.#inputs, this.numbers);
+    };
+  }
+
   /** The metrics that depend on the varied inputs, with their indexes in `numbers`. */
   reached(): readonly (readonly [id: string, position: number])[] {
     const names = findDependents(this.figures, this.changingInputs);
@@ -171,9 +184,14 @@ export class Variation {
     return this.sheet.positions.get(figureId);
   }
 
+  /** The current value of a metric, or undefined if this profile has no such metric. */
+  metric(id: string): number | undefined {
+    return this.#readMetric(id);
+  }
+
   /** The current value of a metric or input. */
   read(id: string): number {
-    return readResult(this.sheet, this.numbers, id) ?? inputNumber(this.profile, id);
+    return this.#readMetric(id) ?? inputNumber(this.profile, id);
   }
 
   #listAbsentInputs(): readonly string[] {

@@ -7,7 +7,7 @@ import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import type { DesignIdentity } from '../results/named-design.ts';
 import { type ScenarioFinding, Scenario } from './scenario.ts';
-import { chooseSheet } from './selected-sheet.ts';
+import { chooseSheet, listLoadMetrics, requestsLoad } from './selected-sheet.ts';
 
 /**
  * Only this many samples get a recommendation and findings. Those take far longer to compute than the metrics, and
@@ -35,27 +35,32 @@ export function sampleProfile(
   const scenario = new Scenario(
     profile,
     draws.flat().map(({ path }) => path),
-    chooseSheet(profile),
   );
   const judged = Math.min(samples, mostJudged);
-  const wanted = scenario.reached().filter(([id]) => isWanted(id));
-  const evaluateAll = scenario.evaluatorOf(scenario.reached().map(([id]) => id));
-  const evaluateWanted = scenario.evaluatorOf(wanted.map(([id]) => id));
-  const positions = Int32Array.from(wanted, ([, position]) => position);
+  const reached = scenario.reached().filter(([id]) => isWanted(id));
+  const reachedIds = reached.map(([id]) => id);
+  // Any input can change the selected design, and with it these metrics.
+  const loadIds = requestsLoad(profile) ? listLoadMetrics(profile).flatMap(({ id }) => (isWanted(id) ? id : [])) : [];
+  const [evaluateAny, evaluateReached] = [scenario.openEvaluatorOf(reachedIds), scenario.evaluatorOf(reachedIds)];
+  const wanted = [...reachedIds, ...loadIds];
   const columns = wanted.map(() => new Float64Array(samples));
-  const record = createRecorder(scenario.numbers, positions, columns, samples);
+  const positions = Int32Array.from(reached, ([, position]) => position);
+  const record = createRecorder(scenario.numbers, positions, columns.slice(0, reached.length), samples);
+  const loadColumns = columns.slice(reached.length);
+  const readLoad = scenario.prepareLoadReader(loadIds);
   const designs = new Map<string, Counted<DesignIdentity>>();
   const findings = new Map<string, Counted<ScenarioFinding>>();
   eachSample(scenario, draws, { samples, seed }, (sample) => {
     // The choice of a design and the rules can read any metric.
-    (sample < judged ? evaluateAll : evaluateWanted)();
+    (sample < judged || loadIds.length > 0 ? evaluateAny : evaluateReached)();
     record(sample);
+    if (loadIds.length > 0) readLoad().forEach((value, index) => ((loadColumns[index] ?? [])[sample] = value));
     if (sample >= judged) return;
     const answer = scenario.answer();
     count(designs, [answer.design, ...answer.parts].join(' '), answer);
     if (countsFindings) for (const finding of scenario.findings()) count(findings, finding.rule, finding);
   });
-  const spreads = wanted.flatMap(([id], index) => {
+  const spreads = wanted.flatMap((id, index) => {
     const range = spreadOf(columns[index] ?? new Float64Array());
     return range === undefined ? [] : [[id, range] as const];
   });

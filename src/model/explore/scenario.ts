@@ -1,9 +1,9 @@
+import { evaluateDesign } from '../cost/quote.ts';
 import { nameDesign, nameSelected } from '../designs/choices.ts';
-import type { DesignContext } from '../designs/design.ts';
+import type { Design, DesignContext } from '../designs/design.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
 import type { sheetFor } from '../evaluation/sheet.ts';
 import { Variation } from '../evaluation/variation.ts';
-import { readResult } from '../formula/compile.ts';
 import { findDependents } from '../formula/dependencies.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
 import type { DesignIdentity, DesignName } from '../results/named-design.ts';
@@ -40,7 +40,7 @@ export class Scenario extends Variation {
 
   /** Undefined if the metric is absent or unbounded. */
   value(figureId: string): number | undefined {
-    const number = readResult(this.sheet, this.numbers, figureId);
+    const number = this.metric(figureId);
     return Number.isFinite(number) ? number : undefined;
   }
 
@@ -76,6 +76,24 @@ export class Scenario extends Variation {
     return chooseScale(this.#context, this.#choose().selected)?.values;
   }
 
+  /**
+   * Returns a reader of these `provision.*` and `cost.*` metrics of the selected design. It sizes and prices a design
+   * only once if that reads no varied value.
+   */
+  prepareLoadReader(ids: readonly string[]): () => readonly number[] {
+    const readLoad = (context: DesignContext, design: Design): readonly number[] =>
+      ids.map(evaluateDesign(context, design).read);
+    const unvaried = new Map<Design, readonly number[] | undefined>();
+    return () => {
+      const { selected } = this.#choose();
+      if (!unvaried.has(selected)) {
+        const { result, isVaried } = this.#trace((context) => readLoad(context, selected));
+        unvaried.set(selected, isVaried ? undefined : result);
+      }
+      return unvaried.get(selected) ?? readLoad(this.#context, selected);
+    };
+  }
+
   answer(): DesignIdentity {
     const { design, parts, name } = nameDesign(this.profile, this.#choose().recommended);
     return { design, parts, name };
@@ -87,36 +105,47 @@ export class Scenario extends Variation {
 
   /** Failures and warnings only. */
   findings(): readonly ScenarioFinding[] {
-    const context: RuleContext = {
-      profile: this.profile,
-      value: this.#context.value,
-      read: (id) => this.read(id),
-      assumed: [],
-      horizons: judgeHorizons((id) => this.read(id), unprotectedBy(this.#context.profile)),
-      missing: [],
-      choice: () => this.#choose(),
-    };
     const { recommended, selected, stated } = this.#choose();
     const key = `${recommended.key} ${selected.key} ${stated?.input} ${stated?.next?.input} ${stated?.next?.design.key}`;
-    const possible = this.#findings.get(key) ?? this.#possibleFindings(context);
+    const possible = this.#findings.get(key) ?? this.#possibleFindings();
     this.#findings.set(key, possible);
+    const context = this.#createRuleContext();
     return possible
       .map((each) => ('rule' in each ? each : severeFindingOf(each, context)))
       .filter((finding) => finding !== undefined);
   }
 
+  #createRuleContext(): RuleContext {
+    return {
+      profile: this.profile,
+      value: this.#context.value,
+      read: (id) => this.read(id),
+      assumed: [],
+      horizons: judgeHorizons((id) => this.read(id), unprotectedBy(this.profile)),
+      missing: [],
+      choice: () => this.#choose(),
+    };
+  }
+
   /**
-   * Runs each rule once and records what it reads. A rule that reads a varied value is returned, to be run for every
-   * sample with this choice of designs. Any other rule is replaced with its finding, if any. Running every rule for
-   * every sample takes 1.7 times as long.
+   * A rule that reads a varied value is returned, to be run for every sample with this choice of designs. Any other rule
+   * is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as long.
    */
-  #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
-    const variedIds = findDependents(this.figures, this.changingInputs);
-    let sawChange = false;
+  #possibleFindings(): readonly PossibleFinding[] {
+    return severeRules.flatMap((rule): PossibleFinding | readonly [] => {
+      const { result, isVaried } = this.#trace((context) => severeFindingOf(rule, context));
+      return isVaried ? rule : (result ?? []);
+    });
+  }
+
+  /** Runs `compute`, and says whether it read a value that the varied inputs can change. */
+  #trace<Result>(compute: (context: RuleContext) => Result): { readonly result: Result; readonly isVaried: boolean } {
+    const [context, variedIds] = [this.#createRuleContext(), findDependents(this.figures, this.changingInputs)];
+    let isVaried = false;
     /** Undefined stands for a read that cannot be traced to one input or metric, and so counts as varied. */
-    const recordRead = (id: string | undefined): void => void (sawChange ||= id === undefined || variedIds.has(id));
-    // Each rule gets its own context, because it would not read what another has cached for a shared one.
-    const watch = (): RuleContext => ({
+    const recordRead = (id: string | undefined): void => void (isVaried ||= id === undefined || variedIds.has(id));
+    // The context is new, so that `compute` finds nothing cached for it.
+    const result = compute({
       ...context,
       profile: watchInputs(context.profile, recordRead),
       value: (id) => (recordRead(id), context.value(id)),
@@ -126,11 +155,7 @@ export class Scenario extends Variation {
         return context.horizons;
       },
     });
-    return severeRules.flatMap((rule): PossibleFinding | readonly [] => {
-      sawChange = false;
-      const found = severeFindingOf(rule, watch());
-      return sawChange ? rule : (found ?? []);
-    });
+    return { result, isVaried };
   }
 }
 

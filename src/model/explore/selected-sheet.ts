@@ -8,6 +8,8 @@ import { once } from '../evaluation/once.ts';
 import { sheetFor } from '../evaluation/sheet.ts';
 import { isOfSelectedDesign } from '../results/headline.ts';
 import { type Evaluate, readResult, type Sheet, type SheetFigure } from '../formula/compile.ts';
+import type { Figure } from '../formula/figure.ts';
+import { type EvaluateOnDemand, narrowToReads } from '../formula/on-demand.ts';
 import { inputPaths } from '../inputs/index.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { chooseDesigns } from '../recommend/choice.ts';
@@ -32,29 +34,9 @@ function declareResult(id: HeadlineId): Omit<SheetFigure, 'reads'> {
   return { id, label, unit, expression: '', note: '', source: '' };
 }
 
-/** Evaluates the sheet of the profile, and returns a reader of its metrics. */
-type EvaluateBase = (...args: Parameters<Evaluate>) => (id: string) => number | undefined;
-
-/**
- * Like `Sheet.narrowed`, for a caller that cannot name the metrics that it will read. Reading one for the first time
- * evaluates all of them, and adds it to those of later evaluations.
- */
-function narrowToReads(sheet: Sheet, ...[wanted, changing, absent]: Parameters<Sheet['narrowed']>): EvaluateBase {
-  const ids = new Set(wanted);
-  const evaluateAll = sheet.narrowed(sheet.positions.keys(), changing, absent);
-  let evaluate: Evaluate | undefined;
-  return (inputs, results) => {
-    (evaluate ??= sheet.narrowed(ids, changing, absent))(inputs, results);
-    return (id) => {
-      if (!ids.has(id) && sheet.positions.has(id)) {
-        if (evaluate !== undefined) evaluateAll(inputs, results);
-        evaluate = undefined;
-        ids.add(id);
-      }
-      return readResult(sheet, results, id);
-    };
-  };
-}
+/** The `provision.*` and `cost.*` metrics that the selected design of this profile can have. */
+export const listLoadMetrics = (profile: Profile): readonly Figure[] =>
+  evaluateDesign({ profile, value: () => undefined, assumed: [] }, designs.keyedInbox).listFigures();
 
 function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: Design | undefined): Sheet {
   // Drops the consumer inputs from the profile of a producer. If there is nothing to drop, the result is the same
@@ -63,13 +45,13 @@ function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: De
   const base = sheetFor(profile);
   // Any input can change the design, and with it the cost.
   const reads = [...profile.inputs.values()].filter(({ value }) => typeof value === 'number').map(({ path }) => path);
-  const metrics = evaluateDesign({ profile, value: () => undefined, assumed: [] }, designs.keyedInbox).listFigures();
+  const metrics = listLoadMetrics(profile);
   const added = [...metrics, ...resultIds.map(declareResult)];
   const figures = [...base.figures, ...added.map((figure) => ({ ...figure, reads }))];
   const positions = new Map(figures.map(({ id }, index) => [id, index]));
   const loadIds = new Set(metrics.map(({ id }) => id));
   /** Adds the metrics and headline figures among `ids`. The load is sized only if one of them reads it. */
-  const withSelected = (evaluate: EvaluateBase, ids: readonly string[]): Evaluate => {
+  const withSelected = (evaluate: EvaluateOnDemand, ids: readonly string[]): Evaluate => {
     const wantedResults = resultIds.filter((id) => ids.includes(id));
     const wantedMetrics = [...loadIds].filter((id) => ids.includes(id));
     return (inputs, results) => {
@@ -97,7 +79,7 @@ function extendSheet(stated: Profile, resultIds: readonly HeadlineId[], kept: De
     narrowed: (wanted, changing, absent) => {
       const ids = [...wanted];
       return addedIds.some((id) => ids.includes(id))
-        ? withSelected(narrowToReads(base, ids, changing, [...(absent ?? [])]), ids)
+        ? withSelected(narrowToReads(base, ids, changing, absent), ids)
         : base.narrowed(ids, changing, absent);
     },
   };
@@ -110,13 +92,13 @@ const requestingInputs = [
   ...inputPaths.filter((path) => path.startsWith('provision.')),
 ];
 
+export const requestsLoad = ({ inputs }: Profile): boolean => requestingInputs.some((path) => inputs.has(path));
+
 /**
  * Chooses the smallest sheet that has the `wanted` metrics. The metrics of the selected design are included only on
  * request, because they require selecting a design in every evaluation.
  */
-export function chooseSheet({ inputs }: Profile, wanted: readonly string[] = []): typeof sheetFor {
+export function chooseSheet(profile: Profile, wanted: readonly string[] = []): typeof sheetFor {
   if (wanted.some(isHeadlineId)) return headlineSheetFor;
-  return wanted.some(isOfSelectedDesign) || requestingInputs.some((path) => inputs.has(path))
-    ? selectedSheetFor
-    : sheetFor;
+  return wanted.some(isOfSelectedDesign) || requestsLoad(profile) ? selectedSheetFor : sheetFor;
 }
