@@ -2,6 +2,7 @@ import { printEstimate } from '../../units/index.ts';
 import { joinWords, sentenceCase } from '../inputs/template.ts';
 import { constants } from '../formula/constants.ts';
 import type { InputPath, QuantityPath } from '../inputs/index.ts';
+import { trackResult } from '../inputs/memoize.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { redeliversWithoutEnd } from './redelivery.ts';
 import { isRelayOutageUnknown } from './relay.ts';
@@ -71,6 +72,8 @@ export interface InputDelay extends Delay {
   };
 }
 
+const mayRetry = trackResult((profile) => quantity(profile, 'producer.retryRate') !== 0);
+
 const [hour, day] = [constants.oneHour.value, constants.oneDay.value];
 
 /** In the order of a message's path. Every other list of delays is derived from this one. */
@@ -84,8 +87,7 @@ export const delays: { readonly [Id in DelayId]: (Delay | InputDelay) & { readon
     input: 'horizons.producerRetry',
     alternatives: ['horizons.retryDelays', 'horizons.retryBase'],
     terms: ['horizons.retryFactor', 'horizons.retryCap', 'horizons.retryAttempts', 'horizons.maximumAge'],
-    isUnknown: (profile, hasLength) =>
-      !hasLength && !removesRetries(profile) && quantity(profile, 'producer.retryRate') !== 0,
+    isUnknown: (profile, hasLength) => !hasLength && !removesRetries(profile) && mayRetry(profile),
     usual: 120,
     rank: 2,
     words: {

@@ -54,10 +54,18 @@ function trackField(field: keyof Profile): void {
   missingFields.expireReaders();
 }
 
-/** Discards the results that read an input. Whoever changes the value of an input in place must call this. */
-export function expireInput(path: string): void {
+function expirePath(path: string): void {
   inputSources.get(path)?.expireReaders();
   inputSources.get(undefined)?.expireReaders();
+}
+
+/** One for each function of `trackResult`. */
+const resultChecks: (() => void)[] = [];
+
+/** Discards the results that read an input. Whoever changes the value of an input in place must call this. */
+export function expireInput(path: string): void {
+  expirePath(path);
+  for (const check of resultChecks) check();
 }
 
 function isCopy(input: ResolvedInput | undefined, earlier: ResolvedInput | undefined): boolean {
@@ -79,10 +87,11 @@ function switchTo(profile: Profile): void {
     const input = inputs[at];
     const earlier = currentInputs[at];
     if (input === earlier || isCopy(input, earlier)) continue;
-    if (input !== undefined && !currentInputs.includes(input)) expireInput(input.path);
-    if (earlier !== undefined && !profile.inputs.has(earlier.path)) expireInput(earlier.path);
+    if (input !== undefined && !currentInputs.includes(input)) expirePath(input.path);
+    if (earlier !== undefined && !profile.inputs.has(earlier.path)) expirePath(earlier.path);
   }
   [current, currentInputs] = [profile, inputs];
+  for (const check of resultChecks) check();
 }
 
 /**
@@ -147,5 +156,26 @@ export function memoizeBy<Key, Result>(
     let read = memos.get(key);
     if (read === undefined) memos.set(key, (read = memoize((each) => compute(each, key))));
     return read(profile);
+  };
+}
+
+/**
+ * For a cheap function that often gives the same value although an input that it reads has changed. A memoized function
+ * that calls it then depends on that value, and not on the inputs behind it.
+ */
+export function trackResult<Result extends number | boolean>(
+  compute: (profile: Profile) => Result,
+): (profile: Profile) => Result {
+  const source = new Source();
+  let last: Result | undefined;
+  resultChecks.push(() => {
+    if (last === undefined || Object.is(compute(current), last)) return;
+    last = undefined;
+    source.expireReaders();
+  });
+  return (profile) => {
+    if (profile !== tracked) return compute(profile);
+    source.recordRead();
+    return (last = compute(readCurrent()));
   };
 }

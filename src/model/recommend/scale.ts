@@ -44,8 +44,8 @@ const isScalable = ({ raisedBy }: Check): boolean => raisedBy.includes(batchInpu
 function judge(context: DesignContext, design: Design, batch: number, shards: number): Trial {
   const { profile } = context;
   const checks = listChecks(profile, design).filter(isScalable);
-  const failed = checks.filter((check) => makesInfeasible(context, check));
   const near = checks.filter((check) => isExceeded(context, check));
+  const failed = near.filter((check) => makesInfeasible(context, check));
   const exceeded = [...new Set([...failed, ...near])];
   return { batch, shards, context, design, exceeded, penalty: checks.length * failed.length + exceeded.length };
 }

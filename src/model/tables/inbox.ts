@@ -1,4 +1,5 @@
 // Declares the inbox table in its three variants: cleaned by batched deletes, by dropping partitions, or by a TTL.
+import { trackResult } from '../inputs/memoize.ts';
 import {
   choice,
   readOptionalChoice,
@@ -25,12 +26,12 @@ const usualPartitionLengths = [day, 60 * minute, 10 * minute];
  * Seconds per inbox partition. Keys can outlive the window by one partition length, so the default is the longest of
  * 1 d, 1 h and 10 min that fits three times in the window, or else 1 min. The planner can choose a shorter one.
  */
-export function partitionLength(profile: Profile): number {
+export const partitionLength = trackResult((profile): number => {
   const given = quantity(profile, 'inbox.retention.partition') ?? day;
   if (!isOpen(profile, 'inbox.retention.partition')) return given;
   const window = quantity(profile, 'inbox.window') ?? Infinity;
   return Math.min(given, usualPartitionLengths.find((length) => 3 * length <= window) ?? minute);
-}
+});
 
 const inboxPartitions: Intermediate = { from: ['inbox.retention.partition', 'inbox.window'], value: partitionLength };
 
