@@ -1,5 +1,8 @@
+import { nameDesign, nameWithParts } from '../designs/choices.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { headlineDeclarations, readHeadline } from '../plan/headline.ts';
+import { planBriefly } from '../plan/plan.ts';
+import { configure } from '../recommend/decision.ts';
 import type { Headline, HeadlineId } from '../results/headline.ts';
 import type { Plan } from '../results/plan.ts';
 import { evaluateCells, type Sweep, type SweepAxis } from './sweep.ts';
@@ -18,6 +21,8 @@ export interface HeadlineSweep extends Sweep {
   readonly headlines: readonly Headline[];
   /** Plans one cell. `at` has one value for each axis. */
   readonly planAt: (at: readonly number[]) => Plan;
+  /** The name of the design that `planAt` would recommend, which takes only the decision. */
+  readonly recommendAt: (at: readonly number[]) => string;
 }
 
 /**
@@ -40,9 +45,10 @@ const mostFigures = 4;
 export function sweepHeadlines(
   profile: Profile,
   axes: readonly SweepAxis[],
-  planAt: HeadlineSweep['planAt'],
+  loadAt: (at: readonly number[]) => Profile,
   asked?: readonly HeadlineId[],
 ): HeadlineSweep {
+  const planAt: HeadlineSweep['planAt'] = (at) => planBriefly(loadAt(at));
   const headlines: Headline[] = [];
   const { cells, verdicts } = evaluateCells(axes, (at) => {
     const plan = planAt(at);
@@ -80,5 +86,9 @@ export function sweepHeadlines(
     isAsked: asked !== undefined,
     headlines,
     planAt,
+    recommendAt: (at) => {
+      const { context, choice } = configure(loadAt(at));
+      return nameWithParts(nameDesign(context.profile, choice.recommended));
+    },
   };
 }

@@ -1,16 +1,14 @@
 import { makesInfeasible } from '../capacity/check.ts';
 import { listStoreChecks } from '../capacity/checks.ts';
 import { listLoadChecks } from '../capacity/load-checks.ts';
-import type { DesignContext } from '../designs/design.ts';
 import { isStated, type Profile, quantity, withValues } from '../inputs/profile.ts';
 import type { ComparedDesign } from '../plan/compared-design.ts';
 import { measureFilter, measureTables, toSource } from '../plan/headline.ts';
 import { plan, unprinted } from '../plan/plan.ts';
-import { configure, reconfigure } from '../recommend/decision.ts';
+import { configureFor, reconfigure } from '../recommend/decision.ts';
 import type { Configuration } from '../recommend/sizing.ts';
-import { deployDesign } from '../recommend/deployment.ts';
 import type { Plan } from '../results/plan.ts';
-import { findFirstChange } from './first-change.ts';
+import { findFirstChange, type Step } from './first-change.ts';
 
 /** The storage size of a design at each throughput. Undefined where the design exceeds a limit of the store. */
 export type SizeCurve = readonly (number | undefined)[];
@@ -36,8 +34,8 @@ function growTo(profile: Profile, rate: number): Profile {
 /** The plan of the same service at another throughput. */
 export const planAtRate = ({ profile }: Plan, rate: number): Plan => plan(growTo(profile, rate), unprinted);
 
-function measureSize(context: DesignContext, { design, isFilter }: ComparedDesign): number | undefined {
-  const own = deployDesign(context, design).context;
+function measureSize({ plan: { profile }, design, isFilter }: ComparedDesign, rate: number): number | undefined {
+  const own = configureFor(growTo(profile, rate), design).context;
   const source = toSource(own.profile, own.value);
   if (isFilter) return measureFilter(source, design)?.size?.value;
   // Only the limits of the store count. Those of the broker and consumers would end all curves at the same rate.
@@ -50,31 +48,23 @@ function measureSize(context: DesignContext, { design, isFilter }: ComparedDesig
  * the planner's choices and the sizes, because a full plan per rate would be too slow for the sliders of the HTML
  * report.
  */
-export function traceSizes(rows: readonly ComparedDesign[], rates: readonly number[]): readonly SizeCurve[] {
-  const contexts = new Map(
-    [...new Set(rows.map((row) => row.plan))].map((each) => [
-      each,
-      rates.map((rate) => configure(growTo(each.profile, rate)).context),
-    ]),
-  );
-  return rows.map((row) =>
-    (contexts.get(row.plan) ?? []).map((context, at) =>
-      rates[at] === quantity(row.plan.profile, 'workload.throughput')
-        ? row.figures.size?.value
-        : measureSize(context, row),
+export const traceSizes = (rows: readonly ComparedDesign[], rates: readonly number[]): readonly SizeCurve[] =>
+  rows.map((row) =>
+    rates.map((rate) =>
+      rate === quantity(row.plan.profile, 'workload.throughput') ? row.figures.size?.value : measureSize(row, rate),
     ),
   );
-}
 
 /** The recommendation at the first of these ascending rates, and then each change up to the last. */
 export function traceRecommendation(profile: Profile, rates: readonly number[]): readonly DesignChange[] {
   const nameAt = (rate: number): string => nameRecommended(reconfigure(profile, { 'workload.throughput': rate }));
-  const steps = rates.map((rate): DesignChange => ({ rate, recommended: nameAt(rate) }));
-  const listChanges = (from: DesignChange, to: DesignChange | undefined): readonly DesignChange[] => {
-    if (to === undefined || from.recommended === to.recommended) return [];
-    const rate = findFirstChange(nameAt, from.rate, to.rate);
-    const change = { rate, recommended: nameAt(rate) };
+  const steps = rates.map((value): Step => ({ value, result: nameAt(value) }));
+  const listChanges = (from: Step, to: Step | undefined): readonly Step[] => {
+    if (to === undefined || from.result === to.result) return [];
+    const change = findFirstChange(nameAt, from, to);
     return [change, ...listChanges(change, to)];
   };
-  return [...steps.slice(0, 1), ...steps.flatMap((step, index) => listChanges(step, steps[index + 1]))];
+  return [...steps.slice(0, 1), ...steps.flatMap((step, index) => listChanges(step, steps[index + 1]))].map(
+    ({ value, result }) => ({ rate: value, recommended: result }),
+  );
 }

@@ -7,7 +7,7 @@ import { noteIgnoredFlags } from '../../profile/ignored-flags.ts';
 import { loadProfileFromArguments } from '../../profile/profile-arguments.ts';
 import { runReport } from '../../report-steps.ts';
 import { buildAxes, roundAxes, type VariedInput, readVariedInputs } from './sweep-axes.ts';
-import { isHeadlineId, plan, unprinted } from '../../../model/index.ts';
+import { isHeadlineId } from '../../../model/index.ts';
 import type { Profile } from '../../../model/inputs.ts';
 import { createCachedSources } from '../../../files/profile-files.ts';
 import { type Io } from '../../io.ts';
@@ -115,12 +115,7 @@ export const sweep = command({
         },
         compute: ({ profile, axes, metricIds, isHeadline, loadAt }) =>
           isHeadline
-            ? sweepHeadlines(
-                profile,
-                axes,
-                (values) => plan(loadAt(values), unprinted),
-                metricIds?.filter(isHeadlineId),
-              )
+            ? sweepHeadlines(profile, axes, loadAt, metricIds?.filter(isHeadlineId))
             : sweepProfile(profile, axes, metricIds),
       },
       args,

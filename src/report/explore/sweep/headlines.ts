@@ -1,5 +1,5 @@
 import { findFirstChange, type HeadlineSweep, type SweepAxis, type SweepCell } from '../../../model/explore.ts';
-import { type HeadlineId, headlineIds, nameWithParts } from '../../../model/index.ts';
+import { type HeadlineId, headlineIds } from '../../../model/index.ts';
 import { inputAt } from '../../../model/inputs.ts';
 import { printEstimate } from '../../../units/index.ts';
 import { type Block, type ListItem, printTable, type Table, type TableColumn } from '../../content.ts';
@@ -12,12 +12,16 @@ const printPoint = (axes: readonly SweepAxis[], at: readonly number[]): readonly
   axes.map(({ path }, index) => inputText({ path, value: at[index] ?? 0 }));
 
 /** The first input value between two adjacent steps of the sweep at which the recommendation changes, and to what. */
-function findThresholds({ axes: [axis], planAt }: HeadlineSweep, from: number, to: number): readonly ListItem[] {
+function findThresholds({ axes: [axis], recommendAt }: HeadlineSweep, from: number, to: number): readonly ListItem[] {
   const input = inputAt(axis?.path ?? '');
-  const nameAt = (value: number): string => nameWithParts(planAt([value]).recommendation);
-  if (input?.kind !== 'quantity' || nameAt(from) === nameAt(to)) return [];
-  const high = findFirstChange(nameAt, from, to, input.whole);
-  const text = `From about ${printEstimate(high, input.unit)}, the recommendation is: ${nameAt(high)}.`;
+  const nameAt = (value: number): string => recommendAt([value]);
+  const [first, last] = [
+    { value: from, result: nameAt(from) },
+    { value: to, result: nameAt(to) },
+  ];
+  if (input?.kind !== 'quantity' || first.result === last.result) return [];
+  const { value, result } = findFirstChange(nameAt, first, last, input.whole);
+  const text = `From about ${printEstimate(value, input.unit)}, the recommendation is: ${result}.`;
   return [{ mark: '→', text }];
 }
 
