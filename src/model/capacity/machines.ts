@@ -1,4 +1,4 @@
-import { oncePer } from '../evaluation/once.ts';
+import { oncePer } from '../formula/once-per.ts';
 import { GiB, type Instance, isDatabaseServer, MiB, type Service, usableFraction } from '../inputs/prices.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 import { cachePerVcpu, findStatedCache } from '../tables/load-settings.ts';

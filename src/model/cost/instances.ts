@@ -1,7 +1,7 @@
 import { findTargetUtilization } from '../capacity/load.ts';
 import { type Machine, toMachine } from '../capacity/machines.ts';
-import { oncePer } from '../evaluation/once.ts';
 import type { Worksheet } from '../evaluation/worksheet.ts';
+import { oncePer } from '../formula/once-per.ts';
 import { GiB, type Instance, isDatabaseServer, type Service, usableFraction } from '../inputs/prices.ts';
 import { type Profile, quantity } from '../inputs/profile.ts';
 

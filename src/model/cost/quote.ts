@@ -71,13 +71,18 @@ function buyServer(context: DesignContext, design: Design, service: Service, lea
   // Without a CPU and I/O model of the store, the cost of cache misses is unknown, so require the full cache size.
   const cache = storeOf(profile).load === undefined ? atLimit.read('provision.memoryBytes') : 0;
   let best: Quote | undefined;
+  let hasRejected = false;
   for (const instance of listUpgrades(profile, service, least)) {
     const instances = instance.hourly.amount * service.hoursPerMonth * (best?.read('cost.servers') ?? 0);
     if (best !== undefined && !(instances < best.read('cost.total'))) break;
     const machine = toMachine(service, instance);
-    if (!(machine.cache >= cache) || findUtilization(machine, atLimit) > target) continue;
+    // The load on the largest machine is the least, so it rules out most small sizes without being computed again.
+    if (!(machine.cache >= cache) || (hasRejected && findUtilization(machine, atLimit) > target)) continue;
     const load = loadOn(machine);
-    if (findUtilization(machine, load) > target) continue;
+    if (findUtilization(machine, load) > target) {
+      hasRejected = true;
+      continue;
+    }
     const quote = completeQuote(context, design, load, { service, placement: placeOn(service, instance), base });
     if (best === undefined || quote.read('cost.total') < best.read('cost.total')) best = quote;
   }

@@ -37,8 +37,10 @@ const listAwsServices = once(() => buildCatalog().filter(({ provider }) => provi
 /** The profile with its own prices, or else with the AWS list prices. Undefined if its store has neither. */
 export function addListPrices(profile: Profile): Profile | undefined {
   if (profile.pricing !== undefined) return profile;
-  const [store, compared] = [profile.inputs.get('inbox.store'), listAwsServices()];
-  const service = store && selectService({ compared }, store.written, profile.inputs.get('effect.system'));
+  const store = profile.inputs.get('inbox.store');
+  if (store === undefined) return undefined;
+  const compared = listAwsServices();
+  const service = selectService({ compared }, store.written, profile.inputs.get('effect.system'));
   return service && { ...profile, pricing: { service, compared, place: 'AWS list prices' } };
 }
 

@@ -2,7 +2,7 @@ import { Variation } from '../evaluation/variation.ts';
 import type { Figure } from '../formula/figure.ts';
 import type { Profile } from '../inputs/profile.ts';
 import { levels } from '../results/finding.ts';
-import type { DesignShare, FindingShare, Uncertainty } from '../results/uncertainty.ts';
+import type { DesignShare, FigureRange, FindingShare, Uncertainty } from '../results/uncertainty.ts';
 import { SplitMix64, spreadOf } from './draws.ts';
 import { type Draw, drawsOf, type Sampling, valueAt } from './ranges.ts';
 import type { DesignIdentity } from '../results/named-design.ts';
@@ -42,34 +42,32 @@ export function sampleProfile(
   // Any input can change the selected design, and with it these metrics.
   const loadIds = requestsLoad(profile) ? listLoadMetrics(profile).flatMap(({ id }) => (isWanted(id) ? id : [])) : [];
   const [evaluateAny, evaluateReached] = [scenario.openEvaluatorOf(reachedIds), scenario.evaluatorOf(reachedIds)];
-  const wanted = [...reachedIds, ...loadIds];
-  const columns = wanted.map(() => new Float64Array(samples));
-  const positions = Int32Array.from(reached, ([, position]) => position);
-  const record = createRecorder(scenario.numbers, positions, columns.slice(0, reached.length), samples);
-  const loadColumns = columns.slice(reached.length);
   const readLoad = scenario.prepareLoadReader(loadIds);
+  const [ofWorkload, ofLoad] = [
+    createRecorder(reached, samples),
+    createRecorder(
+      loadIds.map((id, position) => [id, position]),
+      samples,
+    ),
+  ];
   const designs = new Map<string, Counted<DesignIdentity>>();
   const findings = new Map<string, Counted<ScenarioFinding>>();
   eachSample(scenario, draws, { samples, seed }, (sample) => {
     // The choice of a design and the rules can read any metric.
     (sample < judged || loadIds.length > 0 ? evaluateAny : evaluateReached)();
-    record(sample);
-    if (loadIds.length > 0) readLoad().forEach((value, index) => ((loadColumns[index] ?? [])[sample] = value));
+    ofWorkload.record(sample, scenario.numbers);
+    if (loadIds.length > 0) ofLoad.record(sample, readLoad());
     if (sample >= judged) return;
     const answer = scenario.answer();
     count(designs, [answer.design, ...answer.parts].join(' '), answer);
     if (countsFindings) for (const finding of scenario.findings()) count(findings, finding.rule, finding);
-  });
-  const spreads = wanted.flatMap((id, index) => {
-    const range = spreadOf(columns[index] ?? new Float64Array());
-    return range === undefined ? [] : [[id, range] as const];
   });
   return {
     samples,
     seed,
     judged,
     inputs: draws.map((draw) => draw.map(({ path, isReversed }) => `${isReversed ? '-' : ''}${path}`)),
-    figures: new Map(spreads),
+    figures: new Map([...ofWorkload.listSpreads(), ...ofLoad.listSpreads()]),
     designs: designShares(designs, judged),
     findings: findingShares(findings, judged),
   };
@@ -77,25 +75,37 @@ export function sampleProfile(
 
 const blockRows = 32;
 
+/** Keeps the values of some metrics, with one row for each sample. */
+interface Recorder {
+  readonly record: (row: number, numbers: Float64Array) => void;
+  /** Of the metrics that vary. */
+  readonly listSpreads: () => readonly (readonly [id: string, range: FigureRange])[];
+}
+
 /**
- * Returns a function that copies the numbers at `positions` to a row of `columns`. It collects a block of rows first,
- * because one value for each of hundreds of long columns would miss the processor's cache every time.
+ * It collects a block of rows first, because one value for each of hundreds of long columns would miss the processor's
+ * cache every time.
+ * @param metrics each with its index in the numbers of a sample
  */
-function createRecorder(
-  numbers: Float64Array,
-  positions: Int32Array,
-  columns: readonly Float64Array[],
-  rows: number,
-): (row: number) => void {
+function createRecorder(metrics: readonly (readonly [id: string, position: number])[], rows: number): Recorder {
+  const positions = Int32Array.from(metrics, ([, position]) => position);
+  const columns = metrics.map(() => new Float64Array(rows));
   const width = positions.length;
   const block = new Float64Array(blockRows * width);
-  return (row) => {
-    const last = row % blockRows;
-    for (let index = 0; index < width; index++) block[index * blockRows + last] = numbers[positions[index] ?? 0] ?? 0;
-    if (last < blockRows - 1 && row < rows - 1) return;
-    columns.forEach((column, index) => {
-      for (let at = 0; at <= last; at++) column[row - last + at] = block[index * blockRows + at] ?? Number.NaN;
-    });
+  return {
+    record: (row, numbers) => {
+      const last = row % blockRows;
+      for (let index = 0; index < width; index++) block[index * blockRows + last] = numbers[positions[index] ?? 0] ?? 0;
+      if (last < blockRows - 1 && row < rows - 1) return;
+      columns.forEach((column, index) => {
+        for (let at = 0; at <= last; at++) column[row - last + at] = block[index * blockRows + at] ?? Number.NaN;
+      });
+    },
+    listSpreads: () =>
+      metrics.flatMap(([id], index) => {
+        const range = spreadOf(columns[index] ?? new Float64Array());
+        return range === undefined ? [] : [[id, range] as const];
+      }),
   };
 }
 

@@ -28,6 +28,12 @@ export interface ScenarioFinding {
 /** A rule to run for each scenario, or a finding that all scenarios have. */
 type PossibleFinding = Rule | ScenarioFinding;
 
+interface Traced<Result> {
+  readonly result: Result;
+  /** Whether it read a value that the varied inputs can change. If not, every scenario has this result. */
+  readonly isVaried: boolean;
+}
+
 /**
  * A profile in which some inputs are varied, as in a sweep or in sampling. `Variation` recomputes the metrics, and this
  * class adds the recommendation and the findings for the current values, without building a full plan.
@@ -80,14 +86,14 @@ export class Scenario extends Variation {
    * Returns a reader of these `provision.*` and `cost.*` metrics of the selected design. It sizes and prices a design
    * only once if that reads no varied value.
    */
-  prepareLoadReader(ids: readonly string[]): () => readonly number[] {
-    const readLoad = (context: DesignContext, design: Design): readonly number[] =>
-      ids.map(evaluateDesign(context, design).read);
-    const unvaried = new Map<Design, readonly number[] | undefined>();
+  prepareLoadReader(ids: readonly string[]): () => Float64Array {
+    const readLoad = (context: DesignContext, design: Design): Float64Array =>
+      new Float64Array(ids.map(evaluateDesign(context, design).read));
+    const unvaried = new Map<Design, Float64Array | undefined>();
     return () => {
       const { selected } = this.#choose();
       if (!unvaried.has(selected)) {
-        const { result, isVaried } = this.#trace((context) => readLoad(context, selected));
+        const { result, isVaried } = this.#trace(this.#createRuleContext(), (context) => readLoad(context, selected));
         unvaried.set(selected, isVaried ? undefined : result);
       }
       return unvaried.get(selected) ?? readLoad(this.#context, selected);
@@ -107,9 +113,9 @@ export class Scenario extends Variation {
   findings(): readonly ScenarioFinding[] {
     const { recommended, selected, stated } = this.#choose();
     const key = `${recommended.key} ${selected.key} ${stated?.input} ${stated?.next?.input} ${stated?.next?.design.key}`;
-    const possible = this.#findings.get(key) ?? this.#possibleFindings();
-    this.#findings.set(key, possible);
     const context = this.#createRuleContext();
+    const possible = this.#findings.get(key) ?? this.#possibleFindings(context);
+    this.#findings.set(key, possible);
     return possible
       .map((each) => ('rule' in each ? each : severeFindingOf(each, context)))
       .filter((finding) => finding !== undefined);
@@ -131,16 +137,16 @@ export class Scenario extends Variation {
    * A rule that reads a varied value is returned, to be run for every sample with this choice of designs. Any other rule
    * is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as long.
    */
-  #possibleFindings(): readonly PossibleFinding[] {
+  #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
     return severeRules.flatMap((rule): PossibleFinding | readonly [] => {
-      const { result, isVaried } = this.#trace((context) => severeFindingOf(rule, context));
+      const { result, isVaried } = this.#trace(context, (watched) => severeFindingOf(rule, watched));
       return isVaried ? rule : (result ?? []);
     });
   }
 
-  /** Runs `compute`, and says whether it read a value that the varied inputs can change. */
-  #trace<Result>(compute: (context: RuleContext) => Result): { readonly result: Result; readonly isVaried: boolean } {
-    const [context, variedIds] = [this.#createRuleContext(), findDependents(this.figures, this.changingInputs)];
+  /** Runs `compute`, and records what it reads. */
+  #trace<Result>(context: RuleContext, compute: (watched: RuleContext) => Result): Traced<Result> {
+    const variedIds = findDependents(this.figures, this.changingInputs);
     let isVaried = false;
     /** Undefined stands for a read that cannot be traced to one input or metric, and so counts as varied. */
     const recordRead = (id: string | undefined): void => void (isVaried ||= id === undefined || variedIds.has(id));

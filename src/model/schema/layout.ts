@@ -111,16 +111,6 @@ export function sumOverIndexes(layout: Layout, valueOf: (columns: readonly Layou
   return sumOf(indexes, ({ columns, rows }) => rows * valueOf(columns));
 }
 
-/** Computes a result once per layout. */
-export function perLayout<Result>(compute: (layout: Layout) => Result): (layout: Layout) => Result {
-  const results = new WeakMap<Layout, Result>();
-  return (layout) => {
-    const result = results.get(layout) ?? compute(layout);
-    results.set(layout, result);
-    return result;
-  };
-}
-
 /** The number of characters in a value of each fixed-size type when it is written as text. */
 const textLengths: Readonly<Record<string, number>> = {
   uuid: 36,

@@ -1,12 +1,13 @@
 import { innodbConstants } from '../formula/innodb-constants.ts';
 import { storeConstants } from '../formula/store-constants.ts';
+import { oncePer } from '../formula/once-per.ts';
 import type { Column } from '../inputs/input.ts';
 import { findInsertOrder } from '../schema/declared-table.ts';
 import {
   contentLength,
   findCleanupIndex,
   findSizedShape,
-  perLayout,
+  type Layout,
   type Shape,
   sumOf,
   sumOverIndexes,
@@ -58,7 +59,7 @@ export const findClusteredIndex = ({ indexes }: Shape): TableIndex | undefined =
   indexes.find(({ kind, columns }) => kind === 'unique' && columns.every(({ nulls }) => nulls === undefined));
 
 /** The numbers that the InnoDB formulas read. */
-export const layOutMysql = perLayout((layout) => {
+export const layOutMysql = oncePer((layout: Layout) => {
   const table = findSizedShape(layout);
   // Added to the index totals below. It is NaN ("does not apply") if a table that the planner lays out has no secondary
   // index, and otherwise 0.

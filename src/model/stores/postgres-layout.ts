@@ -1,8 +1,9 @@
 // Computes the bytes that PostgreSQL uses for a row and its index entries. `rows` of an index is the fraction of the
 // table's rows that it covers, and `nulls` of a column is the fraction of its values that are NULL.
+import { oncePer } from '../formula/once-per.ts';
 import type { Column } from '../inputs/input.ts';
 import { findInsertOrder } from '../schema/declared-table.ts';
-import { contentLength, findSizedShape, perLayout, type Shape, sumOf, sumOverIndexes } from '../schema/layout.ts';
+import { contentLength, findSizedShape, type Layout, type Shape, sumOf, sumOverIndexes } from '../schema/layout.ts';
 import { isUnique, type TableColumn, type TableIndex } from '../schema/shape.ts';
 import { isVariable } from '../schema/sql-types.ts';
 
@@ -75,7 +76,7 @@ const isPlainTimestamp = ({ kind, columns: [first, ...others], included }: Table
  * `otherIndexTuples` is for secondary indexes with inserts in random order, and `orderedIndexTuples` for the remaining
  * ones, except those on a timestamp alone.
  */
-export const layOutPostgres = perLayout((layout) => {
+export const layOutPostgres = oncePer((layout: Layout) => {
   const table = findSizedShape(layout);
   // Adding this makes a sum NaN (does not apply) for a generated table without a secondary index. Otherwise it is 0.
   const zeroOrAbsent = sumOverIndexes(layout, () => 0);

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { plan } from '../../../src/model/plan/plan.ts';
 import type { Sampling } from '../../../src/model/explore/ranges.ts';
+import { spreadOf } from '../../../src/model/explore/draws.ts';
+import { sampleFigures, sampleProfile } from '../../../src/model/explore/sample.ts';
 import { withHeadlineRanges, withUncertainty } from '../../../src/model/explore/uncertainty.ts';
 import { renderMarkdown } from '../../../src/report/note/design-note.ts';
 import { renderJson } from '../../../src/report/plan/json.ts';
@@ -152,4 +154,21 @@ describe('the result of sampling', () => {
     expect(uncertaintyOf(profile, { samples: 500 }).judged).toBe(500);
     expect(uncertaintyOf(profile, { samples: 20_000 }).judged).toBe(10_000);
   });
+});
+
+// `sampleFigures` evaluates every formula, chooses the design and prices it in each sample, and keeps nothing.
+it.each([
+  ['producer.retryRate', '0.01%..2%', 'postgres', false],
+  ['producer.retryRate', '0.01%..2%', 'dynamodb', true],
+  ['workload.throughput', '20..40000/s', 'postgres', true],
+  ['workload.throughput', '20..4000/s', 'redis', true],
+  ['inbox.rowSize', '100..900 B', 'mysql', true],
+  ['provision.utilization', '2%..80%', 'postgres', true],
+])('the bill for %s of %s in %s is that of a whole evaluation of each sample', (path, range, store, varies) => {
+  const { profile } = plan(ranged({ [path]: range, 'effect.system': store, 'cost.service': 'aws' }));
+  const sampling = { samples: 100, seed: 3 };
+  const bills = sampleFigures(profile, ['cost.total'], sampling).map((sample) => sample.get('cost.total')?.value);
+  const expected = spreadOf(Float64Array.from(bills, Number));
+  expect(expected !== undefined).toBe(varies);
+  expect(sampleProfile(profile, sampling)?.figures.get('cost.total')).toEqual(expected);
 });

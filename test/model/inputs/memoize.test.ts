@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import * as library from '../../../src/index.ts';
 import { memoizeContext } from '../../../src/model/designs/memoize-context.ts';
 import { Variation } from '../../../src/model/evaluation/variation.ts';
-import { Memo, memoize, memoizeBy } from '../../../src/model/inputs/memoize.ts';
+import { Memo, memoize, memoizeBy, trackResult } from '../../../src/model/inputs/memoize.ts';
 import { type Profile, quantity, withValues } from '../../../src/model/inputs/profile.ts';
 import { watchInputs } from '../../../src/model/inputs/watched-inputs.ts';
 import { plan } from '../../../src/model/plan/plan.ts';
@@ -59,6 +59,20 @@ it('notices a value that a variation changes in place', () => {
   for (const rate of [5, 6, 5]) {
     variation.set(0, rate);
     expect([read(variation.profile), read(variation.profile)]).toEqual([rate, rate]);
+  }
+});
+
+it('keeps a result that reads a tracked value for as long as that value stays the same', () => {
+  const isBusy = trackResult((profile) => (readRate(profile) ?? 0) > 50);
+  const compute = vi.fn((profile: Profile) => isBusy(profile));
+  const read = memoize(compute);
+  const variation = new Variation(base, ['workload.throughput']);
+  const inPlace = (rate: number) => (variation.set(0, rate), variation.profile);
+  const copied = (rate: number) => withValues(base, { 'workload.throughput': rate });
+  for (const at of [copied, inPlace]) {
+    compute.mockClear();
+    expect([60, 70, 7, 8, 90, 9].map((rate) => read(at(rate)))).toEqual([true, true, false, false, true, false]);
+    expect(compute).toHaveBeenCalledTimes(4);
   }
 });
 
