@@ -11,8 +11,6 @@ export interface Statement {
   readonly tone?: Tone;
   /** The name of a design. It has a line of its own in a terminal, and the first sentence can continue it. */
   readonly title?: Text;
-  /** The sentences without the title, for a page that has the name of the design as its heading. */
-  readonly untitled?: readonly Text[];
   /** Each starts a new line. */
   readonly sentences: readonly Text[];
 }

@@ -115,10 +115,8 @@ export function listRecommendations(stated: Plan, fixed: Plan, { condition, rema
     ...state(isVerdict, ...phrase('if '), remarks, ...rest),
     title: [name, condition ? ',' : '.'].flat(),
   });
-  const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement => ({
-    ...entitle(isVerdict, { strong: `${role}: ${recommendation.name}` }, ...rest),
-    untitled: [joinSentences([...phrase('It is safe if '), remarks]), ...rest],
-  });
+  const recommend = (isVerdict: boolean, role = 'Recommended', ...rest: readonly Text[]): Statement =>
+    entitle(isVerdict, { strong: `${role}: ${recommendation.name}` }, ...rest);
   const library = findOwningLibrary(profile);
   // The design of a library was neither chosen by the user nor compared with others.
   if (library && fixed.selected.key === recommendation.key) return [recommend(true, `Built into ${library.name}`)];

@@ -48,7 +48,7 @@ const renderLine = (label: string, body: readonly Html[]): Html =>
     <dd>${body}</dd>
   </dl>`;
 
-function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Html {
+function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
   const prepare = (text: Text): Text =>
     fixed === plan || statedTopics.has(part.topic) ? text : unlinkChanged(plan, fixed, text);
   if (part.kind === 'table') {
@@ -61,7 +61,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
   const renderSentences = (sentences: readonly Text[]): readonly Html[] =>
     sentences.map((sentence) => html`<p>${linkFields(plan, prepare(sentence))}</p> `);
   if (part.kind === 'statement')
-    return renderStatement(part, renderSentences((omitsName ? part.untitled : undefined) ?? listParagraphs(part)));
+    return renderStatement(part, renderSentences(listParagraphs(part)));
   if (part.kind === 'steps')
     return html`<section class="steps">
       <h3>${stepsTitle}</h3>
@@ -73,10 +73,6 @@ function renderPart(plan: Plan, fixed: Plan, part: Part, omitsName = false): Htm
   const line = renderLine(part.label, body);
   return part.topic === 'decide' ? html`<div id="decide" tabindex="-1">${line}</div>` : line;
 }
-
-/** Whether the card's heading names the recommended design, in which case the text below need not repeat the name. */
-const namesRecommended = ({ plan, key }: FullAnswer): boolean =>
-  key === plan.recommendation.key && plan.review?.rejection === undefined;
 
 /** The links that let a keyboard pass the form: to the plan, and to its question if it has one. */
 export function renderSkipLinks({ parts }: FullAnswer): Html {
@@ -92,4 +88,4 @@ export const renderCard = (plan: Plan, answer: FullAnswer): Html =>
       <a class="screen-only" href="#findings" data-go="findings">Findings: ${findingCounts(plan)}</a>
     </p>
     ${markIfAdvised(answer.plan, plan, renderKeyFigures(plan, answer))}
-    ${answer.parts.map((part) => renderPart(plan, answer.plan, part, namesRecommended(answer)))}`;
+    ${answer.parts.map((part) => renderPart(plan, answer.plan, part))}`;

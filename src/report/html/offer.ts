@@ -25,7 +25,7 @@ function labelOffer({ values: { [eventTimePath]: isStable, ...others } }: Offer)
 function renderOwnAnswer(path: string, suggested: string): Html {
   const input = inputAt(path);
   const example = input?.kind === 'quantity' && input.none ? '2h, or none' : 'such as 2h';
-  return html`<form class="own-answer screen-only" data-suggested="${suggested}">
+  return html`<form class="own-answer" data-suggested="${suggested}">
     <label for="own-answer">or another time</label>
     <input id="own-answer" type="text" required autocomplete="off" spellcheck="false" placeholder="${example}" />
     <button type="submit">Plan with it</button>
@@ -45,7 +45,7 @@ export function renderOffer(offer: Offer): Html {
   ]);
   const suggested = new URLSearchParams(settings).toString();
   const [subject = ''] = Object.keys(offer.values);
-  return html`<div class="offer">
+  return html`<div class="offer screen-only">
     <button type="button" data-set="${suggested}">${labelOffer(offer)}</button>
     ${isDuration(subject) ? renderOwnAnswer(subject, suggested) : undefined}
   </div>`;
