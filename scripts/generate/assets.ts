@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { relative, sep } from 'node:path';
 import { build, type Plugin } from 'esbuild';
 import { listBundledFiles, renderNotices } from '../build/notices.mjs';
+import { dropUnusedCode } from './page-unused.ts';
 
 /** Generated text, and the files whose contents it embeds. */
 export interface Asset {
@@ -32,7 +33,7 @@ export async function generatePageAsset(modules: Readonly<Record<string, string>
     },
   };
   const [script, styles] = await Promise.all([
-    bundle('src/page/page.ts', [replaceSystems]),
+    bundle('src/page/page.ts', [replaceSystems, dropUnusedCode]),
     bundle('src/page/page.css'),
   ]);
   const code = escapeControls(script.text);

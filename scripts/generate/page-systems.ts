@@ -1,4 +1,4 @@
-import { quotedFacts } from '../../src/model/inputs/system.ts';
+import { quotedFacts, type SystemName } from '../../src/model/inputs/system.ts';
 import type { SystemRecord } from '../../src/systems/system.ts';
 
 type Description = NonNullable<SystemRecord['asSource']>;
@@ -25,6 +25,12 @@ export function trimForPage(record: SystemRecord): SystemRecord {
   });
   return { ...omitDescriptions(record), ...(asSource && { asSource: omitDescriptions(asSource) }), facts };
 }
+
+/** A name without the addresses of its sources. */
+export const trimNameForPage = ({ facts, ...name }: SystemName): SystemName => ({
+  ...name,
+  ...(facts && { facts: facts.map(({ url: _url, ...fact }) => fact) }),
+});
 
 /**
  * A module for the page, where size matters more than loading time. Related systems repeat each other's facts, sources,

@@ -4,12 +4,12 @@ import { systemNames } from '../../src/generated/names.ts';
 import { listPriceFiles } from '../../src/generated/prices.ts';
 import { systemRecords } from '../../src/generated/systems.ts';
 import { generatePageAsset } from './assets.ts';
-import { printForPage, printListForPage, trimForPage } from './page-systems.ts';
+import { printForPage, printListForPage, trimForPage, trimNameForPage } from './page-systems.ts';
 import { writeModule } from './write-module.ts';
 
 const { text, files, imported } = await generatePageAsset({
   systems: printForPage([...systemRecords.values()].map((read) => trimForPage(read()))),
-  names: printListForPage('systemNames =', systemNames),
+  names: printListForPage('systemNames =', systemNames.map(trimNameForPage)),
   libraries: printListForPage('libraries =', libraries),
   prices: printListForPage('listPriceFiles = () =>', listPriceFiles()),
 });
