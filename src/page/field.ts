@@ -15,15 +15,18 @@ export interface Field {
   readonly path: string;
   readonly element: HTMLElement;
   /**
-   * Updates the field. It shows `change` if the user entered that text, and otherwise the value that the plan uses.
+   * Updates the field. It shows `typed` if the user entered that text, and otherwise the value that the plan uses.
    * `assumption` is the summary's sentence about an assumed value, and becomes a tooltip.
    */
-  readonly show: (plan: Plan, change: string | undefined, assumption: string | undefined) => void;
+  readonly show: (plan: Plan, typed: string | undefined, assumption: string | undefined) => void;
   /** Shows validation errors below the field, or clears them. */
   readonly showFaults: (faults: readonly Fault[]) => void;
 }
 
-export type OnChange = (path: string, text: string) => void;
+/** `isStep` marks one of the many values that a slider passes. */
+export type OnChange = (path: string, text: string, isStep?: boolean) => void;
+
+type Commit = (text: string, isStep?: boolean) => void;
 
 /** The interactive elements of a field, and a function that updates them. */
 interface Control {
@@ -48,7 +51,7 @@ const markMeanings: Readonly<Record<InputMark, string>> = {
  */
 export function buildField(path: string, stops: readonly number[] | undefined, onChange: OnChange): Field {
   const id = `input-${path}`;
-  const control = buildControl(path, stops, (text) => onChange(path, text));
+  const control = buildControl(path, stops, (...value) => onChange(path, ...value));
   const { input, slider } = control;
   input.id = id;
   const label = element('label', { for: id, title: path }, labelInput(path));
@@ -60,11 +63,10 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
   return {
     path,
     element: wrapper,
-    show: (plan, change, assumption) => {
+    show: (plan, typed, assumption) => {
       const plannedInput = showInput(plan, path, assumption !== undefined);
       // An empty change removes the stated value, so the field shows the value that the planner uses instead.
-      const { text, mark } = change ? { text: printChoice(path, change), mark: undefined } : plannedInput;
-      wrapper.classList.toggle('changed', change !== undefined);
+      const { text, mark } = typed ? { text: printChoice(path, typed), mark: undefined } : plannedInput;
       // The class `open` dims a field whose value is empty or has a tag, such as "assumed".
       wrapper.classList.toggle('open', mark !== undefined || text === '');
       tag.className = `input-mark ${mark ?? ''}`;
@@ -82,7 +84,7 @@ export function buildField(path: string, stops: readonly number[] | undefined, o
   };
 }
 
-function buildControl(path: string, stops: readonly number[] | undefined, commit: (text: string) => void): Control {
+function buildControl(path: string, stops: readonly number[] | undefined, commit: Commit): Control {
   const options = listOptions(path);
   if (options !== undefined) return buildSelector(options, 'not set', commit, groupOptions(path, options));
   const input = element('input', { type: 'text', autocomplete: 'off', spellcheck: 'false', placeholder: 'not set' });
@@ -114,7 +116,7 @@ const buildOptions = (options: Options): readonly HTMLElement[] =>
 export function buildSelector(
   options: Options,
   emptyLabel: string,
-  commit: (text: string) => void,
+  commit: Commit,
   groups?: ReadonlyMap<string, Options>,
 ): { readonly input: HTMLSelectElement; readonly show: (text: string) => void } {
   const optionElements = groups
@@ -138,13 +140,13 @@ function buildSlider(
   label: string,
   values: readonly number[],
   unit: Unit,
-  commit: (text: string) => void,
+  commit: Commit,
 ): { readonly input: HTMLInputElement; readonly show: (text: string, plannedValue: unknown) => void } {
   const input = element('input', { type: 'range', min: '0', step: '1', 'aria-label': `${label}, slider` });
   let stops: readonly Stop[] = [];
   input.addEventListener('input', () => {
     const stop = stops[Number(input.value)];
-    if (stop !== undefined) commit(stop.text);
+    if (stop !== undefined) commit(stop.text, true);
   });
   return {
     input,

@@ -1,17 +1,13 @@
-import type { Plan } from '../model/index.ts';
 import { applies, inputAt, inputPaths } from '../model/inputs.ts';
-import type { Fault } from '../profile/index.ts';
-import type { FullAnswer } from '../report/answer/index.ts';
 import { plainText } from '../report/content.ts';
 import { omitUndefined } from '../report/template.ts';
 import { listCoreInputs } from './core-inputs.ts';
 import { element } from './element.ts';
-import { findFaultyInput } from './fault-words.ts';
 import { buildField, buildSelector, type Field, type OnChange } from './field.ts';
 import { mainInputs } from './main-inputs.ts';
 import { goTo, unfold } from './navigation.ts';
 import { presetSources } from '../profile/embedded-presets.ts';
-import type { Edits } from './replan.ts';
+import type { PageState } from './state.ts';
 
 /** The callbacks for the user's actions in the form. */
 export interface FormActions {
@@ -22,11 +18,8 @@ export interface FormActions {
   readonly choosePreset: (preset: string | undefined) => void;
 }
 
-/**
- * Updates the form from the last valid plan, its summary (`answer`) and the user's edits. Each validation error is
- * shown below its field. Returns the errors that the caller must also show, because they belong to no edited field.
- */
-export type ShowForm = (stated: Plan, answer: FullAnswer, edits: Edits, faults: readonly Fault[]) => readonly Fault[];
+/** Updates the form. The errors of a change are shown below its field. */
+export type ShowForm = (state: PageState) => void;
 
 /**
  * A field, and its container in a collapsed group. The field is in `home` unless it is shown at the top of the form.
@@ -86,7 +79,13 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
       buildGroup('Other inputs', otherFields, buildAnyInput(change)),
       buildGroup(
         'Start from an example',
-        element('div', { class: 'field choice' }, element('label', { for: 'preset' }, 'Preset'), presets.input),
+        element(
+          'div',
+          { class: 'field choice' },
+          element('label', { for: 'preset' }, 'Preset'),
+          presets.input,
+          element('p', { class: 'hint' }, 'Replaces all inputs. Back in your browser restores them.'),
+        ),
       ),
       changesGroup,
     ),
@@ -94,10 +93,11 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
   container.hidden = false;
 
   const linkedPaths = new Set<string>();
-  let lastState: Parameters<ShowForm> | undefined;
-  const show: ShowForm = (...state) => {
+  let lastState: PageState | undefined;
+  const show: ShowForm = (state) => {
     lastState = state;
-    const [plan, answer, { preset, changes }, faults] = state;
+    const { plan, answer, texts, faults } = state;
+    const { preset, changes } = state.edits;
     presets.show(preset ?? '');
     const corePaths: readonly (string | undefined)[] = listCoreInputs(answer);
     while (core.children.length < corePaths.length) core.append(element('div', {}));
@@ -118,19 +118,15 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
       const parent = core.children[corePaths.indexOf(path)] ?? field.home;
       if (path !== editedPath && field.element.parentElement !== parent) parent.append(field.element);
       field.element.hidden = !requiredPaths.has(path) && !(mainPaths.has(path) && applies(plan.profile, path));
-      field.show(plan, changes.get(path), assumptions.get(path));
-      const fieldErrors = faults.filter((fault) => findFaultyInput(fault) === path);
+      field.element.classList.toggle('changed', changes.has(path));
+      field.show(plan, texts.get(path), assumptions.get(path));
+      const fieldErrors = faults.get(path) ?? [];
       field.showFaults(fieldErrors);
       if (fieldErrors.length > 0) unfold(field.element);
     }
     for (const group of groups) group.hidden = group.querySelector('.field:not([hidden])') === null;
     changesGroup.hidden = changes.size === 0;
     changeList.replaceChildren(...[...changes].map(([path, text]) => buildChange(path, text, undo)));
-    // A field that the user did not edit may be out of view, so its errors are returned too.
-    return faults.filter((fault) => {
-      const path = findFaultyInput(fault) ?? '';
-      return !fields.has(path) || !changes.has(path);
-    });
   };
 
   document.addEventListener('click', (event) => {
@@ -138,7 +134,7 @@ export function buildForm(container: HTMLElement, { change, undo, choosePreset }
     if (path === undefined || lastState === undefined) return;
     event.preventDefault();
     linkedPaths.add(path);
-    show(...lastState);
+    show(lastState);
     goTo(`input-${path}`);
   });
   return show;

@@ -1,6 +1,6 @@
 import type { Profile } from '../model/inputs.ts';
 import { migratePath, migrateValue } from '../profile/migration.ts';
-import type { Edits } from './replan.ts';
+import type { Edits } from './edits.ts';
 
 /** The edits in a link. `samePage` is false if the link was created on a page with other original inputs. */
 export interface LinkEdits extends Edits {

@@ -3,7 +3,7 @@ import { isExplicit } from '../model/inputs.ts';
 import { printArgument } from '../profile/input-names.ts';
 import { parseQuantity, SECONDS } from '../units/index.ts';
 import { usualWindows } from './main-inputs.ts';
-import type { Changes } from './replan.ts';
+import type { Changes } from './edits.ts';
 
 const windowPath = 'inbox.window';
 

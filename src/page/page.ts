@@ -1,128 +1,120 @@
-import type { Plan } from '../model/index.ts';
-import { isExplicit } from '../model/inputs.ts';
-import { answerOf } from '../report/answer/index.ts';
-import { renderMarkdown } from '../report/note/design-note.ts';
-import { titlePage } from '../report/html/heading.ts';
-import { renderRegions } from '../report/html/regions.ts';
-import { omitUndefined } from '../report/template.ts';
+import { once } from '../model/index.ts';
+import { listProfileFiles } from '../report/plan/profile-files.ts';
 import { takeAnswers } from './answers.ts';
+import { type Completion, queueCompletions, serveCompletions } from './completion.ts';
 import { scheduleDrawings } from './drawing.ts';
-import { byId, element } from './element.ts';
+import { addChanges, type Edits, noEdits, omitChange } from './edits.ts';
+import { byId } from './element.ts';
+import { parseEmbeddedData } from './embedded.ts';
 import { installExplanationDialog } from './explanations.ts';
 import { describeFault } from './fault-words.ts';
 import { buildForm } from './form.ts';
 import { fromFragment, toFragment } from './link.ts';
 import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigation.ts';
-import { presetSources } from '../profile/embedded-presets.ts';
-import { listProfileFiles } from '../report/plan/profile-files.ts';
-import { type Changes, type Edits, parseEmbeddedData, findBase, replan, type ReplanResult } from './replan.ts';
+import { replan } from './replan.ts';
+import { deriveState, type PageState } from './state.ts';
 import { buildTools } from './tools.ts';
+import { showCompletion, showPlan } from './view.ts';
 
-const noEdits: Edits = { changes: new Map() };
+const otherPageNotice =
+  'This link comes from a report with other inputs or defaults. Its changes were applied to this report.';
 
-/** Starts the calculator. Each edit, from a form field or from the URL, causes a replan that updates the whole page. */
+/** Starts the calculator. Its only state is the edits, which the URL holds, so Back and Forward undo and redo them. */
 function start(): void {
-  const embedded = parseEmbeddedData(byId('profile').textContent);
-  const initial = replan(embedded, noEdits);
-  if (!initial.ok) throw new Error('the profile of this page cannot be planned');
-  // The summary that the CLI rendered includes budget and baseline checks, which the browser cannot repeat. Keep its
-  // HTML, and show it whenever the inputs are unchanged.
-  const originalHtml = new Map(['brief', 'answer'].map((id) => [id, byId(id).innerHTML]));
-  let plan: Plan = initial.plan;
-  let answer = answerOf(plan);
-  let isOriginal = true;
-  let edits = noEdits;
+  const page = parseEmbeddedData(byId('profile').textContent);
+  const [schedule, request] = [scheduleDrawings(), queueCompletions(document.currentScript?.textContent ?? '')];
+  let state: PageState;
+  let complete: () => Promise<Completion | undefined>;
+  /** The input whose slider made the current entry of the history. */
+  let slidPath: string | undefined;
   let announceTimer: ReturnType<typeof setTimeout> | undefined;
-  const schedule = scheduleDrawings();
 
   const announce = (message: string): void => {
     clearTimeout(announceTimer);
     // Debounce, so that a screen reader does not announce every step of a moving slider.
     announceTimer = setTimeout(() => (byId('status').textContent = message), 600);
   };
-  const change = (values: Changes): void => {
-    // Clearing an input that the original profile does not set is no change, so it is not recorded.
-    const isRedundant = ([path, text]: readonly [string, string]): boolean =>
-      text === '' && values.has(path) && !isExplicit(findBase(embedded, edits), path);
-    edit({
-      ...edits,
-      changes: new Map([...new Map([...edits.changes, ...values])].filter((each) => !isRedundant(each))),
-    });
-  };
   const showForm = buildForm(byId('controls'), {
-    change: (path, text) => change(new Map([[path, text]])),
+    change: (path, text, isStep) =>
+      edit(addChanges(page, state.edits, new Map([[path, text]])), isStep ? path : undefined),
     undo: (path) => {
-      edit({ ...edits, changes: new Map([...edits.changes].filter(([other]) => other !== (path ?? other))) });
+      edit(path === undefined ? { ...state.edits, ...noEdits } : omitChange(state.edits, path));
       byId('controls').querySelector('summary')?.focus({ preventScroll: true });
     },
     choosePreset: (preset) => edit({ ...noEdits, preset }),
   });
 
-  function edit(next: Edits): void {
-    const result = replan(embedded, next);
-    // A link can name a preset that this version does not have.
-    edits = next.preset === undefined || presetSources.presetNames().includes(next.preset) ? next : edits;
-    const fragment = toFragment(edits, embedded.profile);
-    if (result.ok) {
-      plan = result.plan;
-      answer = answerOf(plan);
-      isOriginal = fragment === '';
+  function show(edits: Edits, notice = '', isSilent = false): void {
+    const shown = (state = deriveState(page, edits));
+    const draw = once(() => {
+      showPlan(shown, notice);
+      showForm(shown);
+      if (!isSilent) announce(shown.rejected.size > 0 ? byId('kept').textContent : readStatements());
+    });
+    schedule(draw);
+    complete = once(async () => {
+      const completion = await request({ page, edits: shown.valid });
+      if (completion === undefined || state !== shown) return undefined;
+      // This takes the place of the first drawing, if that still waits for a click to end.
+      if (!shown.isOriginal)
+        schedule(() => {
+          draw();
+          showCompletion(completion);
+        });
+      return completion;
+    });
+    if (!shown.isOriginal) void complete();
+  }
+
+  /** Waits for the results of the plan, or of a later one if the inputs change meanwhile. */
+  const finish = async (): Promise<Completion> => (await complete()) ?? finish();
+
+  function edit(edits: Edits, slider?: string): void {
+    const fragment = toFragment(edits, page.profile);
+    // All steps of a slider are one entry.
+    const isNew = fragment !== location.hash && (slider === undefined || slider !== slidPath);
+    history[isNew ? 'pushState' : 'replaceState'](null, '', fragment || location.pathname + location.search);
+    slidPath = slider;
+    show(edits);
+  }
+
+  function openLink(isFirst = false): void {
+    slidPath = undefined;
+    const link = fromFragment(location.hash, page.profile);
+    if (link === undefined) {
+      show(noEdits, '', isFirst);
+      return goTo(location.hash.slice(1));
     }
-    window.history.replaceState(null, '', fragment || window.location.pathname);
-    schedule(() => showResult(result));
+    // A link can name a preset that this version does not have.
+    const unchanged = { ...noEdits, preset: link.preset };
+    const loaded = link.preset === undefined ? undefined : replan(page, unchanged);
+    const edits = loaded?.ok === false ? noEdits : addChanges(page, unchanged, link.changes);
+    history.replaceState(null, '', toFragment(edits, page.profile) || location.pathname + location.search);
+    show(
+      edits,
+      loaded?.ok === false ? loaded.faults.map(describeFault).join(' ') : link.samePage ? '' : otherPageNotice,
+    );
   }
 
-  function showResult(result: ReplanResult): void {
-    if (result.ok) showPlan();
-    announce(result.ok ? readStatements() : 'An input is invalid. The last valid plan is shown.');
-    const faults = result.ok ? omitUndefined([result.unpriced]) : result.faults;
-    // A cloud that the user did not select here is no error of its field.
-    const isRemark = result.ok && !edits.changes.has('cost.service');
-    const generalErrors = showForm(plan, answer, edits, isRemark ? [] : faults);
-    warn((isRemark ? faults : generalErrors).map(describeFault).join(' '));
-    // `#kept` is the notice that the last valid plan is still shown.
-    byId('kept').hidden = result.ok;
-    if (!result.ok)
-      byId('brief').replaceChildren(
-        element('a', { class: 'failure', href: '#main', 'data-go': 'main' }, 'An input is invalid.'),
-      );
-  }
-
-  function showPlan(): void {
-    for (const [id, content] of Object.entries(renderRegions(plan, answer)))
-      byId(id).innerHTML = (isOriginal ? originalHtml.get(id) : undefined) ?? content.text;
-    for (const note of document.querySelectorAll<HTMLElement>('.stale-note')) note.hidden = isOriginal;
-    document.title = titlePage(plan);
-    makeScrollersFocusable();
-  }
-
-  function openLink(): void {
-    const link = fromFragment(window.location.hash, embedded.profile);
-    if (link === undefined) return goTo(window.location.hash.slice(1));
-    edit(link);
-    if (!link.samePage && byId('kept').hidden)
-      warn(
-        `This link comes from a report with other inputs or defaults. Its changes were applied to this report. ${byId('warning').textContent}`.trim(),
-      );
-  }
-
-  installExplanationDialog(() => plan);
+  installExplanationDialog(() => state.plan);
   buildTools(
     {
-      markdown: () => (isOriginal ? embedded.markdown : undefined) ?? renderMarkdown(plan),
-      profileFiles: () => listProfileFiles(plan.profile),
+      markdown: async () => (state.isOriginal ? page.markdown : undefined) ?? (await finish()).markdown,
+      profileFiles: () => listProfileFiles(state.plan.profile),
+      finish: async () => state.isOriginal || finish(),
     },
     announce,
   );
   followLinksWithinPage();
-  takeAnswers(change, (values) => {
-    const result = replan(embedded, { ...edits, changes: new Map([...edits.changes, ...values]) });
-    return result.ok ? result.plan : undefined;
-  });
-  showPlan();
-  showForm(plan, answer, edits, []);
-  openLink();
-  window.addEventListener('hashchange', openLink);
+  takeAnswers(
+    (values) => edit(addChanges(page, state.edits, values)),
+    (values) => {
+      const result = replan(page, addChanges(page, state.valid, values));
+      return result.ok ? result.plan : undefined;
+    },
+  );
+  openLink(true);
+  window.addEventListener('hashchange', () => openLink());
   // A table has its final width only after its section is expanded. Use capture, because `toggle` does not bubble.
   document.addEventListener('toggle', makeScrollersFocusable, { capture: true });
 }
@@ -131,9 +123,5 @@ function start(): void {
 const readStatements = (): string =>
   Array.from(document.querySelectorAll('.statement'), ({ textContent }) => textContent).join(' ');
 
-function warn(message: string): void {
-  byId('warning').hidden = message === '';
-  byId('warning').textContent = message;
-}
-
-start();
+if (typeof document === 'undefined') serveCompletions();
+else start();

@@ -5,15 +5,17 @@ import type { Download } from '../report/plan/profile-files.ts';
  * The content for the copy and download buttons. Each function is called on a click, so it reflects the current plan.
  */
 export interface Exports {
-  readonly markdown: () => string;
+  readonly markdown: () => Promise<string>;
   readonly profileFiles: () => readonly Download[];
+  /** Resolves when the page has no result that is still being calculated. */
+  readonly finish: () => Promise<unknown>;
 }
 
 /** Posts a status message for screen readers. */
 type Announce = (words: string) => void;
 
 /** Adds the toolbar at the top of the HTML report, and the copy button above the generated code (`#script`). */
-export function buildTools({ markdown, profileFiles }: Exports, announce: Announce): void {
+export function buildTools({ markdown, profileFiles, finish }: Exports, announce: Announce): void {
   const place = byId('tools');
   place.append(
     buildCopyButton('Markdown', markdown, announce),
@@ -24,17 +26,27 @@ export function buildTools({ markdown, profileFiles }: Exports, announce: Announ
       announce(command.textContent);
     }),
     buildCopyButton('link', () => window.location.href, announce),
-    buildButton('Print', () => window.print()),
+    buildButton('Print', (button) => void waitFor(finish(), button).then(() => window.print())),
     buildThemeChoice(),
   );
   place.hidden = false;
   byId('script-tools').append(buildCopyButton('script', () => byId('script').textContent, announce));
 }
 
-function buildButton(label: string, act: () => void): HTMLButtonElement {
+function buildButton(label: string, act: (button: HTMLButtonElement) => void): HTMLButtonElement {
   const button = element('button', { type: 'button' }, label);
-  button.addEventListener('click', act);
+  button.addEventListener('click', () => act(button));
   return button;
+}
+
+/** Shows on a button that its result is on its way. */
+async function waitFor<Result>(result: Result | Promise<Result>, button: HTMLButtonElement): Promise<Result> {
+  button.setAttribute('aria-busy', 'true');
+  try {
+    return await result;
+  } finally {
+    button.removeAttribute('aria-busy');
+  }
 }
 
 function download({ name, text }: Download): void {
@@ -42,13 +54,14 @@ function download({ name, text }: Download): void {
   element('a', { href, download: name }).click();
 }
 
-function buildCopyButton(what: string, read: () => string, announce: Announce): HTMLElement {
+function buildCopyButton(what: string, read: () => string | Promise<string>, announce: Announce): HTMLElement {
   const label = `Copy ${what}`;
   const field = element('textarea', { readonly: '', rows: '2', 'aria-label': `The ${what} to copy`, hidden: '' });
   const copy = async (): Promise<void> => {
-    const text = read();
+    const text = waitFor(read(), button);
     try {
-      await navigator.clipboard.writeText(text);
+      // A browser allows writing only shortly after the click, so the clipboard gets the promise of the text.
+      await navigator.clipboard.write([new ClipboardItem({ 'text/plain': text })]);
       announce(`Copied the ${what}.`);
       // The shorter label must not move the other buttons.
       button.style.minWidth = `${button.getBoundingClientRect().width}px`;
@@ -56,8 +69,8 @@ function buildCopyButton(what: string, read: () => string, announce: Announce): 
       setTimeout(() => (button.textContent = label), 2000);
     } catch {
       // If the browser denies clipboard access, show the text in a field so that the user can copy it.
+      field.value = await text;
       field.hidden = false;
-      field.value = text;
       field.select();
       announce(`Copy the ${what} from the field.`);
     }

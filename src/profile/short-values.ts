@@ -3,7 +3,7 @@
 // one file.
 import type { Fault } from '../errors/input-error.ts';
 import { findStore } from '../model/index.ts';
-import { findChoice, inputAt, type Profile, type ResolvedInput, spellClearly } from '../model/inputs.ts';
+import { findChoice, inputAt, isUserEntered, type Profile, type ResolvedInput, spellClearly } from '../model/inputs.ts';
 import type { Layer } from './merge.ts';
 import { migrateValue } from './migration.ts';
 import { convertPeak } from './peak-rate.ts';
@@ -16,6 +16,12 @@ import { familyOf, firstOf } from './reconcile.ts';
 
 /** What `window: forever` sets. */
 export const keptForever: Assignment = { path: 'practices.expiry', text: 'none' };
+
+/** Whether the user's value for `window` is `forever`. */
+export function statesForever({ inputs }: Profile): boolean {
+  const expiry = inputs.get(keptForever.path);
+  return isUserEntered(expiry) && expiry?.value === keptForever.text && !isUserEntered(inputs.get('inbox.window'));
+}
 
 export const dedupTableWindowPath = 'inbox.shortWindow.length';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { presetNames, profileSources } from '../../src/files/profile-files.ts';
-import { parseEmbeddedData } from '../../src/page/replan.ts';
+import { parseEmbeddedData } from '../../src/page/embedded.ts';
 import { loadProfile } from '../../src/profile/index.ts';
 
 const sources = profileSources(process.cwd());

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { readFileSync } from 'node:fs';
-import { type EmbeddedData, parseEmbeddedData } from '../../src/page/replan.ts';
+import { type EmbeddedData, parseEmbeddedData } from '../../src/page/embedded.ts';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 

@@ -128,7 +128,7 @@ export const plan = command({
           }
           return { profile, request, sampling, checkBudgets, formats };
         },
-        compute: ({ profile, sampling, checkBudgets, formats }) => {
+        compute: ({ profile, request, sampling, checkBudgets, formats }) => {
           const { full = false } = args;
           // The text and Markdown summaries do not show the results of the slower searches (such as thresholds, and
           // which missing inputs could change the recommendation), so those searches are skipped for them.
@@ -141,6 +141,7 @@ export const plan = command({
             ...(checkBudgets?.(result) ?? { plan: result, gate: undefined }),
             full,
             invocation: describeInvocation(args),
+            flags: request.flags,
           };
         },
         verdict: ({ plan: result, gate }) => decidePlanVerdict(listObjections(result.verdict), gate, args['fail-on']),

@@ -1,3 +1,4 @@
+import type { FlagValue } from '../../profile/index.ts';
 import type { DrillDocument } from '../../tools/drill/document.ts';
 import type { PresetsDocument } from '../../documents/catalogue.ts';
 import type { Verification } from '../../documents/verify.ts';
@@ -29,6 +30,8 @@ export interface Documents {
     readonly full: boolean;
     /** The command line, from which the summary builds the suggested next command. */
     readonly invocation?: Invocation;
+    /** The flags that set inputs, which the HTML page applies again after an edit. */
+    readonly flags?: readonly FlagValue[] | undefined;
   };
   /** The results for all checked profiles. */
   readonly check: Fleet;
@@ -226,10 +229,11 @@ async function renderPlanMarkdown({ plan, gate, full }: Documents['plan']): Prom
   return (await import('../../report/note/design-note.ts')).renderMarkdown(plan, gate, { full });
 }
 
-async function renderPlanHtml({ plan, gate }: Documents['plan'], { version }: ReportLayout): Promise<string> {
+async function renderPlanHtml({ plan, gate, flags }: Documents['plan'], { version }: ReportLayout): Promise<string> {
   const { renderPage } = await import('../../report/html/page.ts');
   const { pageAsset } = await import('../../generated/page-asset.ts');
-  return renderPage(plan, { asset: pageAsset, version, ...(gate && { gate }) });
+  const repeatable = gate && (await import('../../gate/repeatable.ts')).addMetricLimits(gate);
+  return renderPage(plan, { asset: pageAsset, version, flags, ...(repeatable && { gate: repeatable }) });
 }
 
 async function renderSql({ plan, target, ...options }: Documents['ddl']): Promise<string> {

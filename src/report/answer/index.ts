@@ -109,6 +109,9 @@ function listCaveats(
 
 const topics = Object.keys(form);
 
+export const sortParts = (parts: readonly Part[]): readonly Part[] =>
+  parts.toSorted((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic));
+
 /**
  * The summary of a plan. Problems and duplicates are those of the profile as stated. Everything else describes the
  * profile after its fixes, because the numbers of a configuration that must change would contradict the advice.
@@ -201,7 +204,7 @@ export function answerOf(stated: Plan, gate?: Gate, depth: Depth = 'summary'): F
   return {
     name: titleOf(stated.profile),
     workload: describeWorkload(stated),
-    parts: parts.toSorted((one, other) => topics.indexOf(one.topic) - topics.indexOf(other.topic)),
+    parts: sortParts(parts),
     plan: fixed,
     key,
     comparison,

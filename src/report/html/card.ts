@@ -60,8 +60,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
   }
   const renderSentences = (sentences: readonly Text[]): readonly Html[] =>
     sentences.map((sentence) => html`<p>${linkFields(plan, prepare(sentence))}</p> `);
-  if (part.kind === 'statement')
-    return renderStatement(part, renderSentences(listParagraphs(part)));
+  if (part.kind === 'statement') return renderStatement(part, renderSentences(listParagraphs(part)));
   if (part.kind === 'steps')
     return html`<section class="steps">
       <h3>${stepsTitle}</h3>
@@ -71,6 +70,7 @@ function renderPart(plan: Plan, fixed: Plan, part: Part): Html {
     ? [html`${linkFields(plan, part.offer.text)} ${renderOffer(part.offer)}`]
     : renderSentences(part.sentences);
   const line = renderLine(part.label, body);
+  if (part.topic === 'ranges') return html`<div id="ranges-line">${line}</div>`;
   return part.topic === 'decide' ? html`<div id="decide" tabindex="-1">${line}</div>` : line;
 }
 

@@ -1,5 +1,6 @@
 import { designOf, evaluateProfile, findKeyTable, type Plan, resolveName, statedInbox } from '../../model/index.ts';
 import { inputAt, isExplicit } from '../../model/inputs.ts';
+import { statesForever } from '../../profile/short-values.ts';
 import { printEstimate } from '../../units/index.ts';
 import { inputText } from '../template.ts';
 
@@ -47,6 +48,7 @@ function readUsedValue(plan: Plan, path: string): number | string | boolean | un
  * @param isAssumed whether the summary lists the input as an assumption, as it does for the values of a preset
  */
 export function showInput(plan: Plan, path: string, isAssumed = false): ShownInput {
+  if (path === 'inbox.window' && statesForever(plan.profile)) return { text: 'forever' };
   const shown = describeValue(plan, path);
   return isAssumed && shown.mark !== 'missing' ? { ...shown, mark: 'assumed' } : shown;
 }

@@ -11,7 +11,7 @@ function describeSetting(path: string, text: string): string {
 }
 
 /** What the button does, such as "Plan with a resend delay of 10 min". */
-function labelOffer({ values: { [eventTimePath]: isStable, ...others } }: Offer): string {
+function labelOffer({ [eventTimePath]: isStable, ...others }: Offer['values']): string {
   const settings = Object.entries(others).map(([path, text]) => describeSetting(path, text));
   const keepsTime = isStable !== undefined && describeValue(eventTimePath, isStable) === 'yes';
   const clauses = [
@@ -21,6 +21,10 @@ function labelOffer({ values: { [eventTimePath]: isStable, ...others } }: Offer)
   return `Plan ${clauses.join(', ')}`;
 }
 
+/** The button for a typed duration names its inputs if it sets more than the one that the question is about. */
+export const labelOwnAnswer = (values: Offer['values']): string =>
+  Object.keys(values).length > 1 ? labelOffer(values) : 'Plan with it';
+
 /** A text field for a duration other than the suggested one. */
 function renderOwnAnswer(path: string, suggested: string): Html {
   const input = inputAt(path);
@@ -28,7 +32,7 @@ function renderOwnAnswer(path: string, suggested: string): Html {
   return html`<form class="own-answer" data-suggested="${suggested}">
     <label for="own-answer">or another time</label>
     <input id="own-answer" type="text" required autocomplete="off" spellcheck="false" placeholder="${example}" />
-    <button type="submit">Plan with it</button>
+    <button type="submit">${labelOwnAnswer({})}</button>
   </form>`;
 }
 
@@ -46,7 +50,7 @@ export function renderOffer(offer: Offer): Html {
   const suggested = new URLSearchParams(settings).toString();
   const [subject = ''] = Object.keys(offer.values);
   return html`<div class="offer screen-only">
-    <button type="button" data-set="${suggested}">${labelOffer(offer)}</button>
+    <button type="button" data-set="${suggested}">${labelOffer(offer.values)}</button>
     ${isDuration(subject) ? renderOwnAnswer(subject, suggested) : undefined}
   </div>`;
 }

@@ -1,10 +1,12 @@
-import { type Gate, isBaselineRule, type Plan } from '../../model/index.ts';
+import { isBaselineRule, type Plan } from '../../model/index.ts';
+import type { RepeatableGate } from '../../gate/metric-limit.ts';
+import type { FlagValue } from '../../profile/index.ts';
+import { readRate } from '../../profile/peak-rate.ts';
+import { findShortName, mayBeSameInput } from '../../profile/short-names.ts';
 import { answerOf } from '../answer/index.ts';
 import type { Section } from '../content.ts';
 import { acceptedSection } from '../sections/accepted.ts';
-import { budgetsSection } from '../sections/budgets.ts';
 import { findingBlock } from '../sections/findings.ts';
-import { omitUndefined } from '../template.ts';
 import { renderNote } from '../note/design-note.ts';
 import { sectionHtml } from './blocks.ts';
 import { titlePage } from './heading.ts';
@@ -30,8 +32,10 @@ export interface PageAsset {
 export interface PageOptions {
   readonly asset: PageAsset;
   readonly version: string;
-  /** The results of the budget checks. The page cannot repeat the checks, so they do not change with its inputs. */
-  readonly gate?: Gate;
+  /** The results of the budget checks. */
+  readonly gate?: RepeatableGate;
+  /** The flags that set the plan's inputs. */
+  readonly flags?: readonly FlagValue[] | undefined;
   /** The URL of the manual's folder, for a page that is hosted with the manual. */
   readonly manual?: string;
 }
@@ -40,12 +44,20 @@ export interface PageOptions {
  * Renders a plan as a self-contained HTML file: a printable report, and a script that replans with the same model when
  * the user changes an input. The page must make no network requests.
  */
-export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOptions): string {
+export function renderPage(plan: Plan, { asset, version, gate, flags = [], manual }: PageOptions): string {
   const answer = answerOf(plan, gate);
-  const content = renderRegions(plan, answer);
-  const staticSections = omitUndefined([baselineSection(plan), gate && budgetsSection(gate.budgets)]);
+  const content = renderRegions(plan, answer, { gate });
+  const baseline = baselineSection(plan);
   const usesConfigFiles = [...plan.profile.inputs.values()].some(({ origin }) => origin.kind === 'setting');
-  const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'`;
+  const data = {
+    ...buildEmbeddedData(plan),
+    relativeFlags: listRelativeFlags(flags),
+    budgets: gate?.budgets,
+    hasBaselineFindings: baseline !== undefined,
+    markdown: gate !== undefined || usesConfigFiles ? renderNote(plan, answer, gate) : undefined,
+  };
+  // The script starts a worker from its own text. The worker inherits this policy.
+  const sources = `script-src '${asset.scriptHash}'; style-src '${asset.stylesHash}'; worker-src blob:`;
   const head = { title: titlePage(plan), version, styles: asset.styles, sources };
   const body = html` <nav id="skip-links" aria-label="Skip links">${content['skip-links']}</nav>
     <header class="top">
@@ -75,7 +87,7 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
       <main id="main" tabindex="-1">
         <noscript><p class="notice">Enable JavaScript to change inputs and see formulas.</p></noscript>
         ${usesConfigFiles ? html`<p class="notice">Some inputs were copied from configuration files. This page and a profile that you download from it cannot read those files again.</p>` : undefined}
-        <p id="kept" hidden>An input is invalid. The last valid plan is shown.</p>
+        <p id="kept" hidden>An input is invalid. The plan, and any copy of it, leaves out that change.</p>
         <p id="warning" class="fault general" role="alert" hidden></p>
         <section id="answer" class="card" aria-label="Answer">${content.answer}</section>
         <div class="pictures">
@@ -88,15 +100,16 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
           <div id="printed-inputs">${content['printed-inputs']}</div>
         </section>
         ${renderDiagram('flow', 'Message flow', content.flow)}
-        ${staticSections.map(
-          (section) =>
-            html`<div class="fixed">
-              ${sectionHtml(plan, section, 2)}
+        <div class="fixed">
+          ${
+            baseline &&
+            html`${sectionHtml(plan, baseline, 2)}
               <p class="stale-note" hidden>
                 These results are for the original inputs. They are not checked again in the browser.
-              </p>
-            </div>`,
-        )}
+              </p>`
+          }
+          <div id="budget-results">${content['budget-results']}</div>
+        </div>
         <div id="plan">
           <details class="section">
             <summary><h2 id="script-title">${content['script-title']}</h2></summary>
@@ -130,8 +143,9 @@ export function renderPage(plan: Plan, { asset, version, gate, manual }: PageOpt
       </main>
     </div>
     <div id="status" class="unseen" role="status"></div>
+    <div id="progress" class="unseen" aria-live="polite"></div>
     <script type="application/json" id="profile">
-      ${scriptData({ ...buildEmbeddedData(plan), markdown: renderNote(plan, answer, gate) })}
+      ${scriptData(data)}
     </script>
     ${new Html(`<script>${asset.script}</script>\n${asset.notices}`)}`;
   return renderHtmlFile(head, body);
@@ -158,13 +172,24 @@ const renderDiagram = (id: string, title: string, content: Html): Html =>
 
 /**
  * Removes `excerpts`, which have hashes of configuration text, because a short secret can be guessed from its hash.
- * `hides` is the configured value that a stated value overrides, and can have excerpts too. The page judges no budgets,
+ * `hides` is the configured value that a stated value overrides, and can have excerpts too. The page parses no budgets,
  * so it does not need their `items`.
  */
 const omitExcerpts = ({ excerpts: _excerpts, items: _items, hides, ...input }: ResolvedInput): ResolvedInput => ({
   ...input,
   ...(hides && { hides: omitExcerpts(hides) }),
 });
+
+/**
+ * The flags whose meaning depends on another input: a peak as a rate on the throughput, and a batch size on the source.
+ * A profile has only what they meant when it was loaded.
+ */
+const listRelativeFlags = (flags: readonly FlagValue[]): readonly FlagValue[] =>
+  flags.filter(({ path, text }, index) => {
+    const short = findShortName(path);
+    const isRelative = short?.name === 'peak' ? readRate(text) !== undefined : short?.onLog !== undefined;
+    return isRelative && !flags.slice(index + 1).some((later) => mayBeSameInput(later.path, path));
+  });
 
 /** The data from which the page's script replans: the profile, and how its input ranges were sampled. */
 function buildEmbeddedData({ profile, uncertainty }: Plan): Readonly<Record<string, unknown>> {

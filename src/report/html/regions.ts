@@ -1,6 +1,8 @@
-import type { Plan } from '../../model/index.ts';
+import type { Gate, Plan } from '../../model/index.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
+import { budgetsSection } from '../sections/budgets.ts';
 import { renderAppendix } from './appendix.ts';
+import { sectionHtml } from './blocks.ts';
 import { renderCard, renderSkipLinks } from './card.ts';
 import { renderFlows } from './flow.ts';
 import { renderHeading } from './heading.ts';
@@ -21,6 +23,7 @@ type RegionId =
   | 'size-chart'
   | 'flow'
   | 'timeline'
+  | 'budget-results'
   | 'printed-inputs'
   | 'script-title'
   | 'script'
@@ -28,22 +31,34 @@ type RegionId =
   | 'download-command'
   | keyof ReturnType<typeof renderAppendix>;
 
+interface RegionOptions {
+  readonly gate?: Gate | undefined;
+  /** Leaves out what takes long to compute. */
+  readonly isDraft?: boolean;
+}
+
 /**
  * Renders the parts of the page that depend on the plan, keyed by the id of the element that contains each. `answer` is
  * the content of the summary. Its `plan` includes the advised changes, if there are any.
  */
-export function renderRegions(plan: Plan, answer: FullAnswer = answerOf(plan)): Readonly<Record<RegionId, Html>> {
+export function renderRegions(
+  plan: Plan,
+  answer: FullAnswer = answerOf(plan),
+  { gate, isDraft }: RegionOptions = {},
+): Readonly<Record<RegionId, Html>> {
   const wrapAdvised = (part: Html): Html => markIfAdvised(answer.plan, plan, defineTerms(part));
   const command = renderCommand(plan);
+  const budgets = budgetsSection(gate?.budgets ?? []);
   return {
     'skip-links': renderSkipLinks(answer),
     heading: renderHeading(plan),
     brief: renderBrief(plan, answer),
     answer: defineTerms(renderCard(plan, answer)),
     timeline: wrapAdvised(renderTimeline(plan, answer)),
-    'size-chart': wrapAdvised(renderSizeChart(plan, answer)),
+    'size-chart': wrapAdvised(renderSizeChart(plan, answer, isDraft)),
     scope: html`${answer.plan === plan ? '' : 'The parts below include the fix only where they say so.'}`,
     flow: defineTerms(renderFlows(plan)),
+    'budget-results': html`${budgets && sectionHtml(plan, budgets, 2)}`,
     'printed-inputs': renderPrintedInputs(plan, answer.assumptions),
     'script-title': html`${titleScript(plan)}`,
     script: html`${printScript(plan)}`,

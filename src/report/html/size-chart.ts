@@ -142,8 +142,15 @@ function renderPlot(
   </div>`;
 }
 
-/** The size of each row of the comparison by throughput. Empty if none stores anything. */
-export function renderSizeChart(stated: Plan, { plan, rows, comparison: { toBuild } }: FullAnswer): Html {
+/**
+ * The size of each row of the comparison by throughput. Empty if none stores anything.
+ * @param isDraft leaves out the rates at which the recommendation changes, which take many plans to find
+ */
+export function renderSizeChart(
+  stated: Plan,
+  { plan, rows, comparison: { toBuild } }: FullAnswer,
+  isDraft = false,
+): Html {
   const rate = quantity(plan.profile, 'workload.throughput');
   const drawn = rows.filter(({ figures }) => (figures.size?.value ?? 0) > 0);
   if (!rate || drawn.length === 0) return html``;
@@ -153,7 +160,7 @@ export function renderSizeChart(stated: Plan, { plan, rows, comparison: { toBuil
   const isAdvised = ({ figures }: LabelledRow): number => Number(figures === toBuild?.figures);
   const byStyle = drawn.toSorted((one, other) => isAdvised(other) - isAdvised(one));
   const series = drawn.map((row, at) => ({ row, style: byStyle.indexOf(row), sizes: curves[at] ?? [] }));
-  const recommended = traceRecommendation(plan.profile, rates);
+  const recommended = isDraft ? [] : traceRecommendation(plan.profile, rates);
   const plotted = selectPlotted(series);
   const largest = Math.max(...drawn.map(({ figures }) => figures.size?.value ?? 0));
   return html`${renderPlot(plotted, rates, recommended.slice(1), rate)}
@@ -161,7 +168,7 @@ export function renderSizeChart(stated: Plan, { plan, rows, comparison: { toBuil
       ${series.map((each) => renderEntry(plan, each, largest, plotted.includes(each)))}
     </ul>
     <p>
-      ${describeChanges(recommended, stated.corrected !== undefined)}
+      ${isDraft ? 'Calculating at which rates the recommendation changes…' : describeChanges(recommended, stated.corrected !== undefined)}
       <span class="aside">${describeLines(series, plotted)}</span>
     </p>`;
 }
