@@ -42,7 +42,7 @@ const embeddedSchema = v.object({
   markdown: v.exactOptional(v.string()),
   relativeFlags: v.exactOptional(v.array(v.object({ flag: v.string(), path: v.string(), text: v.string() }))),
   budgets: v.exactOptional(v.array(budgetSchema)),
-  hasBaselineFindings: v.exactOptional(v.boolean()),
+  baseline: v.exactOptional(v.object({ hasFindings: v.boolean() })),
 });
 
 /** The data that the CLI embedded in the HTML page. */
@@ -56,7 +56,8 @@ export interface EmbeddedData {
   readonly relativeFlags?: readonly FlagValue[];
   /** The results of the budgets for the unedited profile. */
   readonly budgets?: readonly RepeatableVerdict[];
-  readonly hasBaselineFindings?: boolean;
+  /** Present if the unedited profile was compared with a baseline. */
+  readonly baseline?: { readonly hasFindings: boolean } | undefined;
 }
 
 /** Parses and validates the JSON that is embedded in the page. */
@@ -68,12 +69,12 @@ export function parseEmbeddedData(text: string): EmbeddedData {
     markdown,
     relativeFlags = [],
     budgets = [],
-    hasBaselineFindings = false,
+    baseline,
     ...rest
   } = v.parse(embeddedSchema, JSON.parse(text));
   const inputs = new Map(listed.map((one) => [one.path, one]));
   const [window, copy] = [inputs.get('inbox.window'), inputs.get(dedupTableWindowPath)];
   // Two windows that one value set have the same origin object, which JSON cannot express.
   if (isShared && window && copy) inputs.set(copy.path, { ...copy, origin: window.origin });
-  return { profile: { ...rest, inputs }, sampling, markdown, relativeFlags, budgets, hasBaselineFindings };
+  return { profile: { ...rest, inputs }, sampling, markdown, relativeFlags, budgets, baseline };
 }

@@ -14,7 +14,7 @@ import { followLinksWithinPage, goTo, makeScrollersFocusable } from './navigatio
 import { replan } from './replan.ts';
 import { deriveState, type PageState } from './state.ts';
 import { buildTools } from './tools.ts';
-import { showCompletion, showPlan } from './view.ts';
+import { preparePlanView, showCompletion } from './view.ts';
 
 const otherPageNotice =
   'This link comes from a report with other inputs or defaults. Its changes were applied to this report.';
@@ -23,6 +23,7 @@ const otherPageNotice =
 function start(): void {
   const page = parseEmbeddedData(byId('profile').textContent);
   const [schedule, request] = [scheduleDrawings(), queueCompletions(document.currentScript?.textContent ?? '')];
+  const showPlan = preparePlanView();
   let state: PageState;
   let complete: () => Promise<Completion | undefined>;
   /** The input whose slider made the current entry of the history. */

@@ -20,10 +20,7 @@ export interface Summary {
 }
 
 /** Names the checks that only the command line can repeat. */
-function stateUnchecked(
-  { budgets = [], hasBaselineFindings }: EmbeddedData,
-  { changes }: Edits,
-): Statement | undefined {
+function stateUnchecked({ budgets = [], baseline }: EmbeddedData, { changes }: Edits): Statement | undefined {
   const unchecked = omitUndefined<Text>([
     ...budgets
       .filter(({ metricLimit }) => metricLimit === undefined)
@@ -33,7 +30,8 @@ function stateUnchecked(
         isBroken(each) ? ', which the original inputs fail' : '',
       ]),
     changes.get('budgets') ? 'the budgets that you set here' : undefined,
-    hasBaselineFindings ? 'the comparison with the baseline, which has findings for the original inputs' : undefined,
+    baseline &&
+      `the comparison with the baseline${baseline.hasFindings ? ', which has findings for the original inputs' : ''}`,
   ]);
   if (unchecked.length === 0) return undefined;
   const list = unchecked.flatMap((each, index) => [index === 0 ? '' : '; ', each].flat());

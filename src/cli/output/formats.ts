@@ -229,11 +229,15 @@ async function renderPlanMarkdown({ plan, gate, full }: Documents['plan']): Prom
   return (await import('../../report/note/design-note.ts')).renderMarkdown(plan, gate, { full });
 }
 
-async function renderPlanHtml({ plan, gate, flags }: Documents['plan'], { version }: ReportLayout): Promise<string> {
+async function renderPlanHtml(
+  { plan, gate, flags, invocation }: Documents['plan'],
+  { version }: ReportLayout,
+): Promise<string> {
   const { renderPage } = await import('../../report/html/page.ts');
   const { pageAsset } = await import('../../generated/page-asset.ts');
   const repeatable = gate && (await import('../../gate/repeatable.ts')).addMetricLimits(gate);
-  return renderPage(plan, { asset: pageAsset, version, flags, ...(repeatable && { gate: repeatable }) });
+  const hasBaseline = invocation?.ownFlags.includes('--baseline');
+  return renderPage(plan, { asset: pageAsset, version, flags, hasBaseline, ...(repeatable && { gate: repeatable }) });
 }
 
 async function renderSql({ plan, target, ...options }: Documents['ddl']): Promise<string> {

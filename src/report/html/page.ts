@@ -34,6 +34,7 @@ export interface PageOptions {
   readonly version: string;
   /** The results of the budget checks. */
   readonly gate?: RepeatableGate;
+  readonly hasBaseline?: boolean | undefined;
   /** The flags that set the plan's inputs. */
   readonly flags?: readonly FlagValue[] | undefined;
   /** The URL of the manual's folder, for a page that is hosted with the manual. */
@@ -44,7 +45,7 @@ export interface PageOptions {
  * Renders a plan as a self-contained HTML file: a printable report, and a script that replans with the same model when
  * the user changes an input. The page must make no network requests.
  */
-export function renderPage(plan: Plan, { asset, version, gate, flags = [], manual }: PageOptions): string {
+export function renderPage(plan: Plan, { asset, version, gate, flags = [], hasBaseline, manual }: PageOptions): string {
   const answer = answerOf(plan, gate);
   const content = renderRegions(plan, answer, { gate });
   const baseline = baselineSection(plan);
@@ -53,7 +54,7 @@ export function renderPage(plan: Plan, { asset, version, gate, flags = [], manua
     ...buildEmbeddedData(plan),
     relativeFlags: listRelativeFlags(flags),
     budgets: gate?.budgets,
-    hasBaselineFindings: baseline !== undefined,
+    baseline: hasBaseline || baseline ? { hasFindings: baseline !== undefined } : undefined,
     markdown: gate !== undefined || usesConfigFiles ? renderNote(plan, answer, gate) : undefined,
   };
   // The script starts a worker from its own text. The worker inherits this policy.

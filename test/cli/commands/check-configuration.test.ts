@@ -2,7 +2,8 @@
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { parseEmbeddedData, replan } from '../../../src/page/replan.ts';
+import { parseEmbeddedData } from '../../../src/page/embedded.ts';
+import { replan } from '../../../src/page/replan.ts';
 import { below, edit, type Files, review, without } from '../../gate/laws/pull-request.ts';
 import { folderWith } from '../folder.ts';
 import { runInMemory } from '../program.ts';
