@@ -1,6 +1,7 @@
 import { globSync } from 'tinyglobby';
 import type { TestProject } from 'vitest/node';
 import { installTools } from '../scripts/integration/tools.mjs';
+import { byEffort } from './effort.ts';
 
 const monitoring = ['prometheus', 'promtool', 'prometheus-sql-exporter'];
 
@@ -14,6 +15,7 @@ const toolsByFiles: Readonly<Record<string, readonly string[]>> = {
   'docs/adoption/procedures': ['flyway', 'kafkaTools', 'pg_dump', 'psql'],
   'examples/*': ['psql', 'kcat', 'javac', 'mvn'],
   'page/*': ['chromium-headless-shell'],
+  'page/{calculator,pending,state}': byEffort([], ['firefox']),
   'project/install': [...monitoring, 'psql', 'actionlint'],
   'project/workflows': ['actionlint', 'shellcheck'],
   'systems/kafka-streams': ['kafkaStreams', 'kcat'],

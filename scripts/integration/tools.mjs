@@ -45,9 +45,12 @@ const unpackedPackages = new Map([
 /**
  * The conda-forge package of each program. Versions are pinned, because the size models and the documentation refer to
  * these server versions, and because a newer linter may add rules.
+ * @type {ReadonlyMap<string, { name: string, version: string, program: string, libraries?: string[] }>}
  */
 const condaPackages = new Map([
   ['actionlint', { name: 'actionlint', version: '1.7', program: 'actionlint' }],
+  // The package of Firefox does not declare these libraries.
+  ['firefox', { name: 'firefox', version: '157', program: 'firefox', libraries: ['gtk3', 'alsa-lib'] }],
   ['helm', { name: 'kubernetes-helm', version: '4.2', program: 'helm' }],
   ['mysql', { name: 'mysql-client', version: '9.6', program: 'mysql' }],
   ['mysqld', { name: 'mysql-server', version: '9.6', program: 'mysqld' }],
@@ -126,10 +129,20 @@ export function installTools(tools) {
   const isMissing = (program) => programs.includes(program) && findProgram(program) === undefined;
   installDebianPackages(isMissing);
   unpackDebianPackages(isMissing);
-  for (const [program, { name, version }] of condaPackages) {
+  for (const [program, { name, version, libraries: others = [] }] of condaPackages) {
     if (!isMissing(program)) continue;
     if (findProgram('micromamba') === undefined) throw new Error(`Install micromamba, which provides ${name}.`);
-    run('micromamba', ['create', '-q', '-y', '-p', join(cache, name), '-c', 'conda-forge', `${name}=${version}`]);
+    run('micromamba', [
+      'create',
+      '-q',
+      '-y',
+      '-p',
+      join(cache, name),
+      '-c',
+      'conda-forge',
+      `${name}=${version}`,
+      ...others,
+    ]);
   }
   for (const [, artifacts] of libraries) resolveArtifacts(artifacts);
   if (tools.includes('chdb')) installChdb();

@@ -72,7 +72,7 @@ describe.each([1360, 390])('"Decide" at a width of %i', (width) => {
     const service = [...source.split(' '), '--database=postgres', '--throughput=100/s'];
     const { page, close } = await openPlan(browser, service, { viewport });
     await page.getByLabel('or another time').fill(delay);
-    await page.getByRole('button', { name: 'Plan with it' }).click();
+    await page.getByRole('button', { name: `and an inbox window of ${window}` }).click();
     expect(await readWindow(page)).toBe(window);
     const expected = await commandLinePlan([...service, `${flag}=${delay}`, `--window=${delay}`]);
     expect(await shownFigures(page)).toEqual(numbersOf(expected));

@@ -20,7 +20,8 @@ describe('the metrics on the page', () => {
 
   it.each(sampleCases(presetNames(), 11))('equal those of the command line for %s', async (preset) => {
     const plan = await commandLinePlan(['--preset', preset]);
-    const opened = await openPlan(browser, ['--preset', preset]);
+    // The link makes the browser plan it.
+    const opened = await openPlan(browser, ['--preset', preset], { fragment: `#preset=${preset}` });
     expect(await shownFigures(opened.page)).toEqual(numbersOf(plan));
     const answer = (await opened.page.locator('#answer').textContent())?.replaceAll(/\s+/g, ' ');
     const { stdout } = await runInMemory(['plan', '--preset', preset]);

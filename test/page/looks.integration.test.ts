@@ -105,6 +105,16 @@ describe('the page', () => {
     await opened.close();
   });
 
+  it('prints the question without its buttons', async () => {
+    const { page, close } = await openPlan(browser, ['--source=sqs', '--database=postgres', '--throughput=100/s'], {
+      colorScheme: 'light',
+    });
+    expect(await page.locator('#decide').innerText()).toContain('Plan with');
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('#decide').innerText()).not.toContain('Plan with');
+    await close();
+  });
+
   it('has no animation if the user prefers reduced motion', async () => {
     const opened = await openPlan(browser, ['--preset', 'payments-ledger'], { reducedMotion: 'reduce' });
     const behavior = await opened.page.evaluate(() => getComputedStyle(document.documentElement).scrollBehavior);

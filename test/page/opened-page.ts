@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { runInMemory } from '../cli/program.ts';
 
@@ -41,12 +41,16 @@ export async function openForm(...plan: Parameters<typeof openPlan>): Promise<Op
 export async function openAnswer(
   browser: Browser,
   argv: readonly string[],
-  { fragment = '', ...options }: BrowserContextOptions & { readonly fragment?: string } = {},
+  {
+    fragment = '',
+    failure,
+    ...options
+  }: BrowserContextOptions & { readonly fragment?: string; readonly failure?: RegExp } = {},
 ): Promise<OpenedPage> {
   const folder = mkdtempSync(join(tmpdir(), 'dedup-planner-page-'));
   const file = join(folder, 'plan.html');
   const made = await runInMemory([...argv, '--format', 'html', '--output', file]);
-  expect(made).toMatchObject({ code: 0, stderr: '' });
+  expect(made).toMatchObject(failure ? { code: 1, stderr: expect.stringMatching(failure) } : { code: 0, stderr: '' });
   const isUsual = Object.keys(options).length === 0;
   const tab = (isUsual ? usualTabs.get(browser) : undefined) ?? (await newTab(browser, options));
   if (isUsual) usualTabs.set(browser, tab);
@@ -62,6 +66,21 @@ export async function openAnswer(
     },
   };
 }
+
+/** Types a text and Enter. In Firefox, `fill` assigns the value by script, after which Enter is no change. */
+export async function enter(field: Locator, text: string): Promise<void> {
+  for (const key of ['ControlOrMeta+a', 'Delete']) await field.press(key);
+  await field.pressSequentially(text);
+  await field.press('Enter');
+}
+
+/** Waits for the results that follow the plan. */
+export const waitForCompletion = (page: Page): Promise<void> =>
+  page.locator('[aria-busy="true"]').first().waitFor({ state: 'detached' });
+
+/** Firefox has no such permissions, and is started with a preference for them. */
+export const allowClipboard = (browser: Browser): BrowserContextOptions =>
+  browser.browserType().name() === 'chromium' ? { permissions: ['clipboard-read', 'clipboard-write'] } : {};
 
 /** Presses a copy button and reads the clipboard, for which the page needs both permissions. */
 export async function copyWith(page: Page, name: string): Promise<string> {

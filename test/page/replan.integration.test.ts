@@ -5,7 +5,7 @@ import { loadPreset } from '../../src/profile/embedded-presets.ts';
 import { renderRegions } from '../../src/report/html/regions.ts';
 import { startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { openForm } from './opened-page.ts';
+import { openForm, waitForCompletion } from './opened-page.ts';
 
 const preset = ['--preset', 'payments-ledger'];
 
@@ -131,6 +131,7 @@ describe('a changed input', () => {
   ])('gives the same report as the command line: %s = %s', async (path, text, flag) => {
     const setting = new URLSearchParams({ set: `${path}=${text}` }).toString();
     const changed = await openForm(browser, preset, { fragment: `#${setting}` });
+    await waitForCompletion(changed.page);
     const made = await openForm(browser, [...preset, `${flag}=${text}`], { javaScriptEnabled: false });
     for (const id of Object.keys(renderRegions(planProfile(loadPreset('payments-ledger'))))) {
       expect(await wordsOf(changed.page, id), id).toBe(await wordsOf(made.page, id));
@@ -149,14 +150,13 @@ describe('a changed input', () => {
     await opened.close();
   });
 
-  it('leaves the budget results unchanged, with a note', async () => {
+  it('is judged against the budgets', async () => {
     const opened = await openForm(browser, [...preset, '--budget', 'inbox.bytes <= 200 GB']);
     const budgets = opened.page.locator('#budgets');
     expect(await budgets.innerText()).toContain('✓ pass');
-    const note = opened.page.getByText('not checked again');
-    expect(await note.isVisible()).toBe(false);
     await write(opened.page, 'inbox.window', '30 d');
-    expect(await note.isVisible()).toBe(true);
+    // 2,000 msg/s × 30 d × 120 B
+    expect(await budgets.innerText()).toMatch(/✗ failed\s+622 GB/);
     await opened.close();
   });
 

@@ -65,21 +65,23 @@ it('has no broken link in its manual', () => {
   expect(links.filter((link) => !isWhole(link)).map(String)).toEqual([]);
 });
 
-it('opens with ten fields, each defined, and four figures', async () => {
+it('opens with twelve fields, each defined, and four figures', async () => {
   const page = await openSite();
   expect(await listOpenFields(page)).toEqual([
     'Source',
     'Database or service',
     'What the handler does',
+    'What it does next',
     'Throughput',
     'Commit interval',
     'Rebalance rate',
     'Producer retry rate',
+    'Resend delay',
     'Inbox window',
     'Resend window',
     'Row size',
   ]);
-  expect(await page.locator('.hint:visible').count()).toBe(10);
+  expect(await page.locator('.hint:visible').count()).toBe(12);
   expect(await page.locator('.key-figures .value').allInnerTexts()).toEqual(['about 5,000', '39.6 GB', '1 d', '$556']);
   expect(await page.getByLabel('Resend window', { exact: true }).inputValue()).toBe('1 d');
   const databases = page.getByLabel('Database or service').locator('optgroup').first();
@@ -96,9 +98,10 @@ it('opens the fields of a queue, and plans a database that has no list price', a
   const page = await openSite();
   await page.getByLabel('Source', { exact: true }).selectOption('rabbitmq');
   await page.getByLabel('Database or service').selectOption('mongodb');
-  expect((await listOpenFields(page)).slice(4)).toEqual([
+  expect((await listOpenFields(page)).slice(5)).toEqual([
     'Crash rate',
     'Producer retry rate',
+    'Resend delay',
     'Inbox window',
     'Row size',
   ]);
@@ -112,6 +115,7 @@ it('opens the fields of a queue, and plans a database that has no list price', a
 it('keeps the edited window in place when it changes the design', async () => {
   const page = await openSite('#set=workload.throughput=100/s&set=producer.upstreamHorizon=10min');
   const slider = page.getByLabel('Inbox window, slider');
+  await slider.scrollIntoViewIfNeeded();
   const before = await slider.boundingBox();
   await slider.press('End');
   expect(await page.locator('.design-name').innerText()).toContain('Stored offsets');
