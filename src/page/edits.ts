@@ -61,7 +61,13 @@ export function addChanges(page: EmbeddedData, edits: Edits, typed: Changes): Ed
   const [base, changes] = [findBase(page, edits), new Map(edits.changes)];
   const stated = readChanges([...changes, ...typed], base);
   const kind = findSourceKind((path) => stated.get(path));
-  for (const [path, text] of [...typed].flatMap(([key, value]) => [...resolveChange(key, value, kind)])) {
+  // An earlier version's link can have a path next to a short name. If either clears the input, the path decides.
+  const resolved = [...typed].flatMap(([key, value]) =>
+    [...resolveChange(key, value, kind)].filter(
+      ([path, text]) => path === key || !typed.has(path) || (text !== '' && typed.get(path) !== ''),
+    ),
+  );
+  for (const [path, text] of resolved) {
     // The key of a section sets the inputs in its mapping.
     const replaced = inputAt(path) === undefined ? readChanges([[path, text]]).keys() : [];
     for (const each of [path, ...replaced]) changes.delete(each);

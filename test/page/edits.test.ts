@@ -27,6 +27,8 @@ it.each([
   ['', 'batch-size=50', 'consumer.fetch=50', '--batch-size=50'],
   ['', 'batch-size=5&source=sqs', 'consumer.batch=5 source.system=sqs', '--source=sqs --batch-size=5'],
   ['', 'inbox.window=9d&inbox={window: 8d}', 'inbox={window: 8d}', '--window=8d'],
+  ['', 'effect.then=call&effect=insert', 'effect.then=call effect.kind=insert', '--effect=insert,call'],
+  [' --peak=2x', 'workload.peakFactor=&peak=3x', 'workload.peakFactor=', '--peak=1x'],
   [' --effect=insert,call', 'effect=update', 'effect.kind=update effect.then=', '--effect=update'],
 ])('on a page with "%s", the keys %s are the changes %s', async (own, settings, changes, flags) => {
   const state = await openLink(kafka + own, settings);
