@@ -11,9 +11,8 @@ function findInput(place: string): string | undefined {
   return inputAt(path) === undefined || path === 'cost.prices' ? undefined : path;
 }
 
-/** The path of the input whose field shows the error. */
-export const findFaultyInput = ({ path, place }: Fault): string | undefined =>
-  findInput(path?.replace(/\[.*/, '') ?? place);
+/** The path of the input that the error is about. */
+const findFaultyInput = ({ path, place }: Fault): string | undefined => findInput(path?.replace(/\[.*/, '') ?? place);
 
 /** What the user typed, a place in parentheses, or else a flag, a path or a hyphenated key. */
 const names = /"[^"]*"|\(([^()]*)\)|(?:--set )?(--[a-z-]+|\b[a-z]+(?:[.-][a-zA-Z]+)+)/g;
