@@ -1,11 +1,11 @@
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { browserNames, startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { allowClipboard, copyWith, enter, openForm, unfoldForm } from './opened-page.ts';
+import { allowClipboard, copyWith, downloadProfile, enter, openForm, unfoldForm } from './opened-page.ts';
 import { writeBusyProfile } from './services.ts';
 import { sampleCases } from '../sample-cases.ts';
 
@@ -83,12 +83,12 @@ describe.each(browserNames)('in %s, the calculator', (name) => {
       const measure = (): Promise<number[]> =>
         page.getByRole('slider').evaluateAll((sliders) => {
           const top = document.querySelector('.panel')?.getBoundingClientRect().top ?? 0;
-          return sliders.map((slider) => Math.round(slider.getBoundingClientRect().top - top));
+          return sliders.map((slider) => slider.getBoundingClientRect().top - top);
         });
       const before = await measure();
       for (const path of ['workload.throughput', 'workload.peakFactor', 'inbox.window']) {
         await findField(page, path).getByRole('slider').press('ArrowRight');
-        expect(await measure()).toEqual(before);
+        expect(await measure()).toEqual(before.map((top) => expect.closeTo(top, 0)));
       }
       expect(await readField(page, 'workload.throughput')).toEqual(['4,000/day', '']);
       await close();
@@ -99,13 +99,8 @@ describe.each(browserNames)('in %s, the calculator', (name) => {
     const { page, close } = await openForm(browser, ['--preset=sqs-to-postgres']);
     await page.getByLabel('Database or service').selectOption('mysql');
     await findField(page, 'workload.throughput').getByRole('slider').press('ArrowRight');
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Download profile' }).click(),
-    ]);
-    expect(download.suggestedFilename()).toBe('sqs-to-postgres.yaml');
-    const file = join(folderWith({}), download.suggestedFilename());
-    await download.saveAs(file);
+    const file = await downloadProfile(page);
+    expect(basename(file)).toBe('sqs-to-postgres.yaml');
     await expectPlanOf(page, [file]);
     await close();
   });
@@ -151,12 +146,7 @@ describe.each(browserNames)('in %s, the calculator', (name) => {
     ['--source=sqs --database=stripe --throughput=50/s', 'service.yaml --for postgres', 'CREATE TABLE'],
   ])('names a command that turns the downloaded profile of %s into code', async (flags, args, code) => {
     const { page, close } = await openForm(browser, flags.split(' '));
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Download profile' }).click(),
-    ]);
-    const cwd = folderWith({});
-    await download.saveAs(join(cwd, download.suggestedFilename()));
+    const cwd = dirname(await downloadProfile(page));
     expect(await page.locator('#download-command code:visible').innerText()).toBe(`dedup-planner ddl ${args}`);
     const run = await runInMemory(['ddl', ...args.split(' ')], { cwd });
     expect(run.code, run.stderr).toBe(0);

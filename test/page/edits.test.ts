@@ -2,7 +2,9 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { addChanges, noEdits } from '../../src/page/edits.ts';
 import { deriveState, type PageState } from '../../src/page/state.ts';
+import { renderNote } from '../../src/report/note/design-note.ts';
 import { folderWith } from '../cli/folder.ts';
+import { runInMemory } from '../cli/program.ts';
 import { readEmbeddedData } from './embedded.ts';
 import { commandLinePlan, numbersOf } from './figures.ts';
 
@@ -63,3 +65,12 @@ it.each([
   expect([...state.rejected.values()].map(({ length }) => length)).toEqual(rejected.split(' ').map(() => 1));
   await expectPlanOf(state, `${kafka} ${flags}`);
 });
+
+it.each(['--preset=payments-ledger', '--preset=sqs-to-postgres --cost=aws', `${kafka} --set=max.poll.records=50`])(
+  'the Markdown that the page of %s writes is that of the command line',
+  async (flags) => {
+    const { plan, answer, gate } = await openLink(flags, '');
+    const { stdout } = await runInMemory(['plan', ...flags.split(' '), '--format=markdown']);
+    expect(renderNote(plan, answer, gate)).toBe(stdout);
+  },
+);

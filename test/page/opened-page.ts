@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 
 /** A plan that the command line wrote, open in a browser. */
@@ -81,6 +82,19 @@ export const waitForCompletion = (page: Page): Promise<void> =>
 /** Firefox has no such permissions, and is started with a preference for them. */
 export const allowClipboard = (browser: Browser): BrowserContextOptions =>
   browser.browserType().name() === 'chromium' ? { permissions: ['clipboard-read', 'clipboard-write'] } : {};
+
+/** Presses "Download profile", and returns the path of the file in a folder of its own. */
+export async function downloadProfile(page: Page): Promise<string> {
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download profile' }).click(),
+  ]);
+  const file = join(folderWith({}), download.suggestedFilename());
+  await download.saveAs(file);
+  // Firefox would add a number to the name of the next one.
+  await download.delete();
+  return file;
+}
 
 /** Presses a copy button and reads the clipboard, for which the page needs both permissions. */
 export async function copyWith(page: Page, name: string): Promise<string> {

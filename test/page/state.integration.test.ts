@@ -5,7 +5,7 @@ import { folderWith } from '../cli/folder.ts';
 import { runInMemory } from '../cli/program.ts';
 import { browserNames, startBrowser } from './browser.ts';
 import { commandLinePlan, numbersOf, shownFigures } from './figures.ts';
-import { enter, openForm, openPlan, unfoldForm } from './opened-page.ts';
+import { downloadProfile, enter, openForm, openPlan, unfoldForm } from './opened-page.ts';
 
 const service = ['--source=kafka', '--database=postgres', '--partitions=24', '--throughput=2000/s'];
 
@@ -75,13 +75,7 @@ describe.each(browserNames)('in %s, the page', (name) => {
     await expectPlanOf(page, valid);
     expect(await page.locator('[aria-invalid]').inputValue()).toBe('seven');
     expect(await page.locator('#kept').isVisible()).toBe(true);
-    const [download] = await Promise.all([
-      page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Download profile' }).click(),
-    ]);
-    const file = join(folderWith({}), 'service.yaml');
-    await download.saveAs(file);
-    await expectPlanOf(page, [file]);
+    await expectPlanOf(page, [await downloadProfile(page)]);
     await close();
   });
 
