@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build } from 'esbuild';
+import { escapeOutputs } from './build/ascii.mjs';
 import { coreChunk } from './build/core-chunk.mjs';
 import { listBundledFiles, renderNotices } from './build/notices.mjs';
 import { onDemand, onDemandBundles } from './build/on-demand.mjs';
@@ -77,6 +78,8 @@ await runStep('bundles', ['src', 'bin', 'dist', '!dist/**/*.d.ts'], async () => 
     // The drill's consumer process is built separately, so that it does not load the planner.
     build({ ...executableOptions, entryPoints: { 'drill-consumer': 'src/tools/drill/consumer-program.ts' } }),
   ]);
+
+  for (const { metafile } of bundles) escapeOutputs(metafile);
 
   const embedded = ['grammar', 'page'].flatMap(listEmbeddedFiles);
   const bundled = [library, ...bundles].flatMap(({ metafile }) => listBundledFiles(metafile));

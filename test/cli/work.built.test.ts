@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer';
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Profiler } from 'node:inspector';
@@ -37,6 +38,12 @@ it("the summary of the README's example takes two plans and few evaluations", as
     plans: 2,
     evaluations: 28,
   });
+});
+
+it('the bundles are ASCII, which Node.js holds and parses at one byte per character', () => {
+  const files = readdirSync('dist/bundle').filter((file) => /\.c?js$/.test(file));
+  expect(files).not.toEqual([]);
+  expect(files.filter((file) => !isAscii(readFileSync(join('dist/bundle', file))))).toEqual([]);
 });
 
 it.each([
