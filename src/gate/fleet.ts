@@ -35,6 +35,8 @@ export interface FleetRowOptions {
   readonly policy: FailurePolicy;
   /** Replaces the placeholders in a message template with the plan's values. */
   readonly fill: (template: string, plan: Plan) => string;
+  /** Whether a format prints `summary.recommended`. Default: true. */
+  readonly namesRecommended?: boolean;
 }
 
 /** Builds the row of a valid profile. `profile` is its file name, and `gate` has the results of its budgets. */
@@ -78,7 +80,7 @@ export function buildFleetRow(
   return {
     profile,
     ...(name === undefined ? {} : { name }),
-    summary: summarizeDesign(plan),
+    summary: summarizeDesign(plan, options.namesRecommended),
     status: statusOf(highestSeverity),
     passes: blockingFindings.length === 0 && !budgets.some(({ refused }) => refused),
     ...(shards > 1 && { shards }),

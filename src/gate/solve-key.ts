@@ -85,7 +85,7 @@ function explainResults(
   );
   const unknown = ids.find((id) => [today, ...plans].every((each) => readResults(each)[id] === undefined));
   if (unknown !== undefined) return `${unknown} is unknown in this plan: ${missingFigureReasons[unknown]}.`;
-  const { qualifiers } = summarizeDesign(today);
+  const { qualifiers } = summarizeDesign(today, false);
   const other = plans.find(({ selected }) => selected.key !== today.selected.key);
   const isRescaled = plans.some((each, index) => differs(each, ends[index], constraint));
   return [

@@ -1,6 +1,7 @@
 import type { DesignContext } from '../designs/design.ts';
 import type { Sheet, SheetFigure } from '../formula/compile.ts';
 import { findDependencies } from '../formula/dependencies.ts';
+import { oncePer } from '../formula/once-per.ts';
 import { isInputPath } from '../inputs/ids.ts';
 import { acceptsNone } from '../inputs/index.ts';
 import { memoize } from '../inputs/memoize.ts';
@@ -74,6 +75,8 @@ export const findInputReader = (name: string): InputReader => inputReaders.get(n
 /** The value of an input as a formula reads it: NaN if it is not set or does not apply. */
 export const inputNumber = (profile: Profile, name: string): number => findInputReader(name)(profile);
 
+const listInputReaders = oncePer(({ inputs }: Sheet) => inputs.map(findInputReader));
+
 /** The values of `sheet.inputs` for a profile. */
 export const readInputs = (profile: Profile, sheet: Sheet): number[] =>
-  sheet.inputs.map((name) => inputNumber(profile, name));
+  listInputReaders(sheet).map((read) => read(profile));

@@ -138,6 +138,8 @@ export class Scenario extends Variation {
    * is replaced with its finding, if any. Running every rule for every sample takes 1.7 times as long.
    */
   #possibleFindings(context: RuleContext): readonly PossibleFinding[] {
+    // Without a varied input there is only one scenario, and recording the reads would be wasted.
+    if (this.changingInputs.length === 0) return severeRules;
     return severeRules.flatMap((rule): PossibleFinding | readonly [] => {
       const { result, isVaried } = this.#trace(context, (watched) => severeFindingOf(rule, watched));
       return isVaried ? rule : (result ?? []);

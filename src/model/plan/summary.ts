@@ -118,11 +118,16 @@ export function summarizeFindings(findings: readonly Pick<Finding, 'level'>[], r
   };
 }
 
-/** The summary without its comparison. Only `recommended` describes the service after its fixes. */
-export const summarizeDesign = (plan: Plan): PlanSummary => ({
+/**
+ * The summary without its comparison. Only `recommended` describes the service after its fixes.
+ * @param namesRecommended false leaves it null, and saves planning with the fixes
+ */
+export const summarizeDesign = (plan: Plan, namesRecommended = true): PlanSummary => ({
   ...summarizeFindings(plan.findings, readResults(plan)),
   design: plan.selected.design,
-  recommended: (findAdvisedDesign(plan) ?? (planCorrected(plan) ?? plan).recommendation).design,
+  recommended: namesRecommended
+    ? (findAdvisedDesign(plan) ?? (planCorrected(plan) ?? plan).recommendation).design
+    : null,
   safe: plan.verdict.safe,
 });
 

@@ -134,6 +134,7 @@ export const check = command({
                 policy: choosePolicy(args['fail-on'] ?? checkLevel),
                 // Substitutes rounded metric values into the messages of findings.
                 fill: fillRounded,
+                namesRecommended: formats.includes('json') || formats.includes('csv'),
               },
             };
             return { subjects, faults, checker };
