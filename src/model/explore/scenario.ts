@@ -2,7 +2,7 @@ import { evaluateDesign } from '../cost/quote.ts';
 import { nameDesign, nameSelected } from '../designs/choices.ts';
 import type { Design, DesignContext } from '../designs/design.ts';
 import { judgeHorizons, unprotectedBy } from '../evaluation/horizons.ts';
-import type { sheetFor } from '../evaluation/sheet.ts';
+import { sheetFor } from '../evaluation/sheet.ts';
 import { Variation } from '../evaluation/variation.ts';
 import { findDependents } from '../formula/dependencies.ts';
 import { type Profile, type Values, withValues } from '../inputs/profile.ts';
@@ -178,16 +178,17 @@ export function prepareScenarios(
 ): (...values: readonly number[]) => Scenario {
   const profile = reopen(stated);
   const scenarios = new Map<string, Scenario>();
-  const evaluate = (scale: Values, values: readonly number[]): Scenario => {
-    const key = JSON.stringify(scale);
-    const scenario = scenarios.get(key) ?? new Scenario(withValues(profile, scale, 'default'), paths, sheetOf);
+  const evaluate = (scale: Values, values: readonly number[], sheet = sheetOf): Scenario => {
+    const key = JSON.stringify([scale, sheet === sheetFor]);
+    const scenario = scenarios.get(key) ?? new Scenario(withValues(profile, scale, 'default'), paths, sheet);
     scenarios.set(key, scenario);
     values.forEach((value, index) => scenario.set(index, value));
     scenario.evaluate();
     return scenario;
   };
   return (...values) => {
-    const unscaled = evaluate({}, values);
+    // The planner's choices do not read the metrics of the selected design, which take a quote.
+    const unscaled = evaluate({}, values, sheetFor);
     if (unscaled.hasChallengers() || unscaled.assumesCounts()) {
       // The assumed counts and the winning candidate vary with the values, so this scenario is not cached.
       const scenario = new Scenario(configure(unscaled.profile).context.profile, [], sheetOf);
@@ -195,7 +196,7 @@ export function prepareScenarios(
       return scenario;
     }
     const scale = unscaled.chooseScale();
-    return scale === undefined ? unscaled : evaluate(scale, values);
+    return scale === undefined && sheetOf === sheetFor ? unscaled : evaluate(scale ?? {}, values);
   };
 }
 
