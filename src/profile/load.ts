@@ -37,7 +37,7 @@ import { settleCapacities, withStatedCapacity } from './preset-capacities.ts';
 import { withTypedNames } from './typed-names.ts';
 import { defaultStore, designConflicts, unifyStore, withoutOverridden } from './reconcile.ts';
 import { findTableFaults } from './table-faults.ts';
-import { scalar } from './tree.ts';
+import { scalar, type Tree } from './tree.ts';
 import { defaultProvenance, fileProvenance, flagProvenance, programProvenance, locationOf } from './provenance.ts';
 import { type MetadataEntry, readStatements, type Statements } from './statements.ts';
 import { readValue } from './value.ts';
@@ -272,10 +272,17 @@ export function isProfile(text: ProfileText): boolean {
   return byPath.has('workload.throughput') || 2 * byPath.size > keys.length;
 }
 
-/** Reads the `name` or `description` of a profile, even if the rest of the profile is invalid. */
-export function readProfileLabel({ name, text }: ProfileText, key: 'name' | 'description'): string | undefined {
+/**
+ * Reads the `name` or `description` of a profile, even if the rest of the profile is invalid.
+ * @param parsed the tree of the text, which saves parsing it
+ */
+export function readProfileLabel(
+  { name, text }: ProfileText,
+  key: 'name' | 'description',
+  parsed?: Tree,
+): string | undefined {
   const faults = new FaultList();
-  const tree = readYaml(text, fileProvenance(name), faults);
+  const tree = parsed ?? readYaml(text, fileProvenance(name), faults);
   return tree && readStatements(tree, '', fileProvenance(name), faults).metadata.get(key)?.[0]?.text;
 }
 

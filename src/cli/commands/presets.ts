@@ -3,8 +3,10 @@ import { resolve } from 'node:path';
 import type { PresetsDocument } from '../../documents/catalogue.ts';
 import { findMatches } from '../../files/operands.ts';
 import { displayName, presetNames, readProfile } from '../../files/profile-files.ts';
+import { presetTrees } from '../../generated/preset-trees.ts';
 import { presetTexts } from '../../generated/presets.ts';
 import { InputError, isProfile, type ProfileText, readProfileLabel } from '../../profile/index.ts';
+import type { Tree } from '../../profile/tree.ts';
 import { toSingleLine } from '../../report/text/wrap.ts';
 import { findWord } from '../../units/index.ts';
 import { command } from '../command.ts';
@@ -47,9 +49,9 @@ export const presets = command({
 
 function selectPresets(first: string | undefined, second: string | undefined, io: Io): Presets {
   if (first !== undefined && second === undefined && namesDirectory(first, io))
-    return readDirectory(first, io).map(describePreset);
+    return readDirectory(first, io).map((file) => describePreset(file));
   const preset = selectEntry(catalogue, first, second);
-  return preset === undefined ? builtIn.map(describePreset) : [{ ...describePreset(preset), text: preset.text }];
+  return preset === undefined ? builtIn.map(describeBuiltIn) : [{ ...describeBuiltIn(preset), text: preset.text }];
 }
 
 /** As under `extends`, the name of a preset wins over a path with the same spelling. */
@@ -83,7 +85,10 @@ function tryReadProfile(path: string, cwd: string): string | undefined {
   }
 }
 
-function describePreset(preset: ProfileText): Presets[number] {
-  const description = readProfileLabel(preset, 'description');
+const describeBuiltIn = (preset: ProfileText): Presets[number] =>
+  describePreset(preset, presetTrees.get(preset.name)?.());
+
+function describePreset(preset: ProfileText, tree?: Tree): Presets[number] {
+  const description = readProfileLabel(preset, 'description', tree);
   return { name: preset.name, ...(description !== undefined && { description: toSingleLine(description) }) };
 }
