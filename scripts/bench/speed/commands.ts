@@ -3,11 +3,13 @@ import type { CommandName } from '../../../src/cli/commands/index.ts';
 import { type DocumentKind, listFormatNames } from '../../../src/cli/output/formats.ts';
 import {
   addRanges,
+  addRetryRange,
   doubleRate,
   drawFleet,
   drawProfile,
   printProfile,
   type Scale,
+  type Service,
   writeFile,
   writeFleet,
   writeLog,
@@ -61,6 +63,19 @@ const sample =
     `--samples=${scale * samples}`,
   ];
 
+/** With a stable event time, partitions compete too, so every decision compares one more bill. */
+const pricedFlags = ['--cost aws', '--cost aws --stable-event-time'];
+
+/** A small service with prices. Ten times the samples would take the earlier revision a minute. */
+const withPrices = (variant: string, flags: string, change = (service: Service) => service): CommandCase => ({
+  variant: `${variant} ${flags}`.trim(),
+  prepare: ({ round, folder }) => [
+    writeFile(folder, 'service.yaml', printProfile(change(drawProfile(1, round)))),
+    ...flags.split(' '),
+  ],
+  scales: [1],
+});
+
 const writeServices = ({ scale, round, folder }: Run, count = 2): string =>
   writeFleet(folder, 'services', drawFleet(count * scale, round));
 
@@ -77,6 +92,11 @@ export const commandCases: Readonly<Record<CommandName, readonly CommandCase[]>>
     ...['--full', '--cost aws', '--output saved.yaml --force'].map(withFlags),
     { variant: 'range', prepare: sample(10_000) },
     { variant: 'range, json', prepare: (run) => [...sample(1000)(run), '--format', 'json'] },
+    ...pricedFlags.flatMap((flags) => [
+      withPrices('range of retries', flags, addRetryRange),
+      withPrices('range of retries and rate', flags, addRanges),
+    ]),
+    withPrices('', '--format html --cost aws --stable-event-time'),
     ...withWords('--help'),
   ],
   presets: withWords(''),
@@ -95,11 +115,14 @@ export const commandCases: Readonly<Record<CommandName, readonly CommandCase[]>>
     ...withoutInput(inFormats('search', () => ['backlog'], 'a keyword, ')),
   ],
   solve: inFormats('solve', (run) => ['throughput', writeProfile(run), '--such-that', 'size <= 50 GB']),
-  sweep: inFormats('sweep', (run) => [
-    writeProfile({ ...run, scale: 1 }),
-    '--vary=throughput=10..20000/s',
-    `--steps=${5 * run.scale}`,
-  ]),
+  sweep: [
+    ...inFormats('sweep', (run) => [
+      writeProfile({ ...run, scale: 1 }),
+      '--vary=throughput=10..20000/s',
+      `--steps=${5 * run.scale}`,
+    ]),
+    withPrices('', '--vary=throughput=10..20000/s --cost aws --stable-event-time'),
+  ],
   sensitivity: inFormats('sensitivity', sample(200)),
   ddl: [{ variant: 'sql', prepare: (run) => [writeProfile(run)] }],
   // A drill takes a quarter of a minute whatever it prints, so its formats share the two sizes.

@@ -89,10 +89,12 @@ export function drawProfile(scale: Scale, round: number): Service {
   };
 }
 
+export const addRetryRange = (service: Service): Service => ({ ...service, 'producer.retryRate': '0.01%..0.5%' });
+
 /** The service with its rate and its retry rate as ranges. */
 export function addRanges(service: Service): Service {
   const rate = Number.parseFloat(service['workload.throughput'] ?? '');
-  return { ...service, 'workload.throughput': `${rate / 2}..${rate * 3}/s`, 'producer.retryRate': '0.01%..0.5%' };
+  return { ...addRetryRange(service), 'workload.throughput': `${rate / 2}..${rate * 3}/s` };
 }
 
 export const doubleRate = (service: Service): Service => ({

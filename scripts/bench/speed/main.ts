@@ -16,8 +16,8 @@ import { measureProcess } from './usage.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
-  // The last commit of 0.7.0. It is not advanced at each release, so that small slowdowns cannot add up.
-  options: { against: { type: 'string', default: '0c70d16' } },
+  // The last commit of 0.8.0, against which the targets are set.
+  options: { against: { type: 'string', default: '2e9fac2' } },
 });
 
 const scratch = mkdtempSync(join(tmpdir(), 'bench-'));

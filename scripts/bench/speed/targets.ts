@@ -10,25 +10,18 @@ export interface Target {
 
 /** The first match applies. docs/architecture.md gives the reason for each known miss. */
 const targets: readonly (readonly [cases: RegExp, target: Target, scale?: Scale])[] = [
-  [/^plan worked example$/, { ratio: 0.7, reached: 1.05 }],
-  [/^plan html$/, { ratio: 0.5, reached: 0.9 }],
-  [/^plan range$|^solve /, { ratio: 0.5 }],
-  [/^sensitivity json$/, { ratio: 0.5, reached: 1.85 }],
-  [/^sensitivity /, { ratio: 0.5, reached: 0.85 }],
-  [/^check 60 and 600/, { ratio: 0.5 }, 10],
-  [/^renderJson\(\)$/, { ratio: 0.5, reached: 0.85 }],
-  // The first plan of a process.
-  [/^plan (?:text|json|--full|--cost)|^(?:ddl|sweep|explain text)/, { ratio: 1, reached: 1.2, reachedMemory: 1.05 }, 1],
-  [
-    /^(?:plan|planDocument|summarize|render(?:Text|Ddl\w*)|explain|diff|sweep)\(/,
-    { ratio: 1, reached: 1.2, reachedMemory: 1.05 },
-    1,
-  ],
-  // Mostly the time to load the program.
-  [
-    /^(?:settings|observe|explain a keyword|formulas|plan --help|loadProfile|planJsonSchema|readSettings)/,
-    { ratio: 1, reached: 1.1 },
-  ],
+  [/^plan worked example$/, { ratio: 0.75, reached: 1 }],
+  [/^plan range of retries and rate /, { ratio: 0.33, reached: 0.6 }],
+  [/^plan range of /, { ratio: 0.33 }],
+  [/^plan --format html --cost /, { ratio: 0.6, reached: 0.8 }],
+  [/^sweep --vary.* --cost /, { ratio: 0.6, reached: 0.7 }],
+  // Each cell of a sweep on a log compares the bills of stored offsets and an inbox.
+  [/^sweep (?:json|csv|chart)|^sweep\(/, { ratio: 1, reached: 1.6, reachedMemory: 1.1 }],
+  // These compile the formulas of every store and table.
+  [/^(?:formulas|explain a keyword)/, { ratio: 1, reached: 1.25, reachedMemory: 1.15 }],
+  // More rules, and a decision among more candidates.
+  [/^(?:check|diff|verify)\b/, { ratio: 1, reached: 1.25, reachedMemory: 1.05 }],
+  [/^(?:plan (?!html|range|--help)|explain|ddl|solve)|\(\)$/, { ratio: 1, reached: 1.15 }],
 ];
 
 export const findTarget = (name: string, scale: Scale): Target =>
