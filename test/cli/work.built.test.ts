@@ -20,24 +20,36 @@ function tracePlan(program: string, words: string): readonly Profiler.ScriptCove
   return result;
 }
 
-// Counts, unlike times, are the same on every machine. Raise one only for work whose result the summary prints.
-it("the summary of the README's example takes two plans and few evaluations", async () => {
+/** Returns the number of calls of a function in one plan, by its name. */
+async function countWork(words: string): Promise<(name: string) => number | undefined> {
   // The functions of the shipped program have no names. This copy finds its packages from here.
   const outdir = resolve('node_modules/.cache/unminified');
   const options = { bundle: true, splitting: true, format: 'esm', platform: 'node', packages: 'external' } as const;
   await build({ ...options, entryPoints: ['src/cli/main.ts'], outdir, outExtension: { '.js': '.mjs' } });
-  const functions = tracePlan(join(outdir, 'main.mjs'), example).flatMap((script) => script.functions);
+  const functions = tracePlan(join(outdir, 'main.mjs'), words).flatMap((script) => script.functions);
   // The loader of the command is called `plan` too, but is shorter.
-  const countCalls = (name: string): number | undefined =>
+  return (name) =>
     functions
       .flatMap(({ functionName, ranges }) => (functionName.replace(/\d+$/, '') === name ? ranges.slice(0, 1) : []))
       .toSorted((one, other) => other.endOffset - other.startOffset - (one.endOffset - one.startOffset))[0]?.count;
+}
+
+// Counts, unlike times, are the same on every machine. Raise one only for work whose result the summary prints.
+it("the summary of the README's example takes two plans and few evaluations", async () => {
+  const countCalls = await countWork(example);
   // The second plan checks the answer that "Decide" offers. The designs for a later resend and for a lower rate are
   // chosen without a plan.
   expect({ plans: countCalls('plan'), evaluations: countCalls('evaluateProfile') }).toEqual({
     plans: 2,
     evaluations: 28,
   });
+});
+
+it('a sample chooses one design, and prices nothing if its range cannot change the bill', async () => {
+  const words = `${example} --database postgres --cost aws --retry-rate 0.02%..0.05%..0.2% --samples`;
+  const [few, more] = [await countWork(`${words} 100`), await countWork(`${words} 300`)];
+  const countAdded = (name: string): number => Number(more(name)) - Number(few(name));
+  expect(['chooseDesigns', 'buyServer'].map(countAdded)).toEqual([200, 0]);
 });
 
 it('the bundles are ASCII, which Node.js holds and parses at one byte per character', () => {
