@@ -100,7 +100,7 @@ function needsRound(series: Series): boolean {
 const longRun = 4000;
 
 /** Milliseconds after the start at which rounds are no longer repeated. */
-const deadline = 285_000;
+const deadline = 540_000;
 
 /** Two processes run at a time. A drill mostly waits, and runs beside them. */
 async function measureRound(all: readonly Series[]): Promise<void> {
