@@ -259,6 +259,37 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
     expect(session.connection.warnings).toEqual([]);
   });
 
+  const call = { consumer_outbox: "(event_id, payload, attempts) VALUES ('old', 'receipt', 0)" };
+  const inbox = { inbox: "(message_key) VALUES ('old')" };
+
+  it.each(
+    server === postgres
+      ? ([
+          ['write-then-call', 'write-then-call.postgres.sql', { ...inbox, ...call }],
+          ['saved-order-receipt', 'receipt-directory/consumer.schema.sql', call],
+          [
+            'call-then-write',
+            'call-then-write.postgres.sql',
+            { claim: "(message_key, claim_token) VALUES ('old', gen_random_uuid())" },
+          ],
+        ] as const)
+      : ([
+          ['key-then-write', 'key-then-write.mysql.sql', { provider_call: "(idempotency_key) VALUES ('old')" }],
+          [
+            'write-then-publish',
+            'write-then-publish.mysql.sql',
+            { ...inbox, consumer_outbox: "(event_id, topic, payload) VALUES ('old', 'orders', 'order')" },
+          ],
+        ] as const),
+  )('upgrades the %s of 2e9fac2 in %s with its rows and without a warning', async (name, file, rows) => {
+    const planned = plan(loadProfile({ file: `test/released/2e9fac2/profiles/${name}.yaml` }));
+    const { session } = await installScript(server, `../released/2e9fac2/sql/${file}`, planned);
+    for (const [table, row] of Object.entries(rows)) await session.run(`INSERT INTO ${table} ${row}`);
+    await upgrade(server, session, planned);
+    for (const table of Object.keys(rows)) expect(await session.numbers(`SELECT count(*) FROM ${table}`)).toEqual([1]);
+    expect(session.connection.warnings).toEqual([]);
+  });
+
   const [savedName, savedFile] =
     server === postgres
       ? ['partitioned-offsets', 'offsets-directory/consumer.schema.sql']

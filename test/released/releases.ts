@@ -11,6 +11,7 @@ export const releases = [
   '35b5c4e',
   'd42d6b7',
   '0c70d16',
+  '2e9fac2',
 ];
 
 export const locateRelease = (release: string): string => fileURLToPath(new URL(release, import.meta.url));

@@ -21,10 +21,12 @@ import { rotateCases } from '../sample-cases.ts';
 
 const ajv = new Ajv2020({ strict: false });
 const validateProfile = ajv.compile(profileJsonSchema());
-const isHeading = (key: string): boolean => METADATA_KEYS.some((heading) => heading === key);
+const isHeading = (key: string): boolean => ['$schema', ...METADATA_KEYS].includes(key);
 
 function listKeys(value: unknown, path = ''): string[] {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return [path];
+  // An emptied section states nothing.
+  if (value === null) return [];
+  if (typeof value !== 'object' || Array.isArray(value)) return [path];
   return Object.entries(value).flatMap(([key, child]) => listKeys(child, path === '' ? key : `${path}.${key}`));
 }
 
@@ -44,10 +46,11 @@ describe.each(releases)('release %s', (release) => {
 
   test.each(profiles)('profile %s matches the JSON Schema and loads every key', (name) => {
     const text = decodeText(readFileSync(join(cwd, 'profiles', name)));
-    // Capitalized short names and the printed name of a design load, but no release had them in its schema for editors.
+    // Capitalized names and values, and the printed name of a design, load, but no release had them in its schema for editors.
     const document: unknown = parse(
       text
         .replaceAll(/^[A-Z](?=[a-z-]+:)/gm, (letter) => letter.toLowerCase())
+        .replace('design: Inbox-Table', 'design: inbox-table')
         .replace('design: partitioned-inbox', 'design: time-partitioned-inbox'),
     );
     expect(validateProfile(document), ajv.errorsText(validateProfile.errors)).toBe(true);
@@ -156,14 +159,17 @@ describe('the files of 35b5c4e', () => {
   });
 });
 
-test('the budget file of 0c70d16 gives its results', async () => {
-  const line = 'plan profiles/hourly.yaml --cost aws --budgets budgets.yaml --baseline plans/hourly.json --json';
-  const { code, stdout } = await runInMemory(line.split(' '), { cwd: locateRelease('0c70d16') });
+test.each([
+  ['0c70d16', 'hourly'],
+  ['2e9fac2', 'write-then-call'],
+])('the budget file of %s gives its results', async (release, name) => {
+  const line = `plan profiles/${name}.yaml --cost aws --budgets budgets.yaml --baseline plans/${name}.json --json`;
+  const { code, stdout } = await runInMemory(line.split(' '), { cwd: locateRelease(release) });
   const { budgets } = v.parse(v.object({ budgets: v.array(v.object({ outcome: v.string() })) }), JSON.parse(stdout));
   expect([code, ...budgets.map(({ outcome }) => outcome)]).toEqual([0, 'met', 'met', 'met', 'broken']);
 });
 
-describe.each(['35b5c4e', 'd42d6b7', '0c70d16'])('the reports of %s', (release) => {
+describe.each(['35b5c4e', 'd42d6b7', '0c70d16', '2e9fac2'])('the reports of %s', (release) => {
   const cwd = locateRelease(release);
   const read = (file: string): string => readFileSync(join(cwd, file), 'utf8');
 
