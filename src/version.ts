@@ -1,2 +1,2 @@
 /** The version of this package, as package.json states it. */
-export const version = '0.8.0';
+export const version = '0.9.0';
