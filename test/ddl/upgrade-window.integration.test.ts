@@ -262,9 +262,9 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
   const call = { consumer_outbox: "(event_id, payload, attempts) VALUES ('old', 'receipt', 0)" };
   const inbox = { inbox: "(message_key) VALUES ('old')" };
 
-  it.each(
+  it.each<[string, string, Record<string, string>]>(
     server === postgres
-      ? ([
+      ? [
           ['write-then-call', 'write-then-call.postgres.sql', { ...inbox, ...call }],
           ['saved-order-receipt', 'receipt-directory/consumer.schema.sql', call],
           [
@@ -272,15 +272,15 @@ describe.each(servers)('ddl --upgrade on $name', (server) => {
             'call-then-write.postgres.sql',
             { claim: "(message_key, claim_token) VALUES ('old', gen_random_uuid())" },
           ],
-        ] as const)
-      : ([
+        ]
+      : [
           ['key-then-write', 'key-then-write.mysql.sql', { provider_call: "(idempotency_key) VALUES ('old')" }],
           [
             'write-then-publish',
             'write-then-publish.mysql.sql',
             { ...inbox, consumer_outbox: "(event_id, topic, payload) VALUES ('old', 'orders', 'order')" },
           ],
-        ] as const),
+        ],
   )('upgrades the %s of 2e9fac2 in %s with its rows and without a warning', async (name, file, rows) => {
     const planned = plan(loadProfile({ file: `test/released/2e9fac2/profiles/${name}.yaml` }));
     const { session } = await installScript(server, `../released/2e9fac2/sql/${file}`, planned);
