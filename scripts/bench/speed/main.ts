@@ -1,7 +1,8 @@
 // Usage: npm run bench -- [--against REVISION] [PATTERN]
-// Times everything that a user calls, in this checkout and in an earlier revision. The results are ratios within one
-// run, so that they mean something on any machine. PATTERN is a regular expression that selects cases by their names.
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+// Times everything that a user calls, and compares it with an empty Node.js and with an earlier revision. The results
+// are ratios within one run, so that they mean something on any machine. PATTERN is a regular expression that selects
+// cases by their names.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -9,10 +10,18 @@ import { build } from 'esbuild';
 import { libraryCalls } from './calls.ts';
 import { commandCases, type Run } from './commands.ts';
 import type { Scale } from './inputs.ts';
-import { type Comparison, isWithinLimits, printResults, type Result, summarizePairs, type Pair } from './results.ts';
+import {
+  type Comparison,
+  isWithinLimits,
+  printResults,
+  type Result,
+  summarizePairs,
+  summarizeUsage,
+  type Pair,
+} from './results.ts';
 import { buildRevision } from './revision.ts';
 import { findTarget } from './targets.ts';
-import { measureProcess } from './usage.ts';
+import { measureProcess, type Usage } from './usage.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
@@ -23,6 +32,7 @@ const { values: flags, positionals } = parseArgs({
 const scratch = mkdtempSync(join(tmpdir(), 'bench-'));
 const [now, earlier] = [resolve('.'), join(scratch, 'earlier')];
 const callProgram = join(scratch, 'call-program.mjs');
+const emptyProgram = join(scratch, 'empty.mjs');
 const locateCalculator = (checkout: string): string => join(checkout, 'node_modules/.cache/calculator.mjs');
 
 interface Case {
@@ -51,6 +61,7 @@ const cases: readonly Case[] = [
 ].filter(({ name }) => new RegExp(positionals[0] ?? '').test(name));
 
 async function buildPrograms(): Promise<void> {
+  writeFileSync(emptyProgram, '');
   mkdirSync(earlier);
   buildRevision(flags.against, earlier);
   const options = { bundle: true, format: 'esm', platform: 'node' } as const;
@@ -67,6 +78,9 @@ export { renderRegions } from './src/report/html/regions.ts';`;
     });
 }
 
+/** One run before each pair, so that their median has the load of the whole benchmark. */
+const emptyRuns: Usage[] = [];
+
 async function measurePair({ name, prepare }: Case, scale: Scale, round: number): Promise<Pair> {
   const measure = async (checkout: string): Promise<Pair['now']> => {
     const folder = mkdtempSync(join(scratch, 'run-'));
@@ -74,6 +88,7 @@ async function measurePair({ name, prepare }: Case, scale: Scale, round: number)
     rmSync(folder, { recursive: true });
     return usage;
   };
+  emptyRuns.push(await measureProcess([emptyProgram], scratch, false));
   return round % 2 === 0
     ? { now: await measure(now), earlier: await measure(earlier) }
     : { earlier: await measure(earlier), now: await measure(now) };
@@ -129,7 +144,8 @@ async function measureCases(): Promise<readonly Result[]> {
 
 try {
   await buildPrograms();
-  process.exitCode = printResults(await measureCases(), flags.against) ? 0 : 1;
+  const results = await measureCases();
+  process.exitCode = printResults(results, summarizeUsage(emptyRuns), flags.against) ? 0 : 1;
 } finally {
   rmSync(scratch, { recursive: true, force: true });
 }

@@ -27,11 +27,15 @@ function findMedian(values: readonly number[]): number {
   return ((sorted[Math.floor(middle)] ?? Number.NaN) + (sorted[Math.ceil(middle)] ?? Number.NaN)) / 2;
 }
 
+export const summarizeUsage = (runs: readonly Usage[]): Usage => ({
+  milliseconds: findMedian(runs.map(({ milliseconds }) => milliseconds)),
+  mebibytes: findMedian(runs.map(({ mebibytes }) => mebibytes)),
+});
+
 export const summarizePairs = (pairs: readonly Pair[], scale: Scale, target: Target): Comparison => ({
   scale,
   target,
-  milliseconds: findMedian(pairs.map(({ now }) => now.milliseconds)),
-  mebibytes: findMedian(pairs.map(({ now }) => now.mebibytes)),
+  ...summarizeUsage(pairs.map(({ now }) => now)),
   cpuRatio: findMedian(pairs.map(({ now, earlier }) => now.milliseconds / earlier.milliseconds)),
   memoryRatio: findMedian(pairs.map(({ now, earlier }) => now.mebibytes / earlier.mebibytes)),
 });
@@ -53,17 +57,20 @@ const describeMisses = (comparison: Comparison): readonly string[] =>
       return `${comparison.scale === 1 ? 'small' : 'large'}: ${miss} of ${goal} in ${name}`;
     });
 
-function printComparison(comparison: Comparison | undefined): string {
+function printComparison(comparison: Comparison | undefined, empty: Usage): string {
   if (comparison === undefined) return ' '.repeat(27);
   const { milliseconds, cpuRatio, mebibytes, memoryRatio } = comparison;
-  const [time, memory] = [milliseconds, mebibytes].map((value) => value.toFixed(0).padStart(6));
+  const multiples = [milliseconds / empty.milliseconds, mebibytes / empty.mebibytes];
+  const [time, memory] = multiples.map((value) => value.toFixed(1).padStart(6));
   return `${time} ${cpuRatio.toFixed(2).padStart(6)} ${memory} ${memoryRatio.toFixed(2).padStart(6)}`;
 }
 
 /** @returns whether nothing is missed, apart from the known misses */
-export function printResults(results: readonly Result[], revision: string): boolean {
+export function printResults(results: readonly Result[], empty: Usage, revision: string): boolean {
   const width = Math.max(...results.map(({ name }) => name.length));
-  const columns = 'CPU ms  ratio    MiB  ratio';
+  const columns = '   CPU  ratio memory  ratio';
+  const emptyUsage = `${empty.milliseconds.toFixed(0)} ms and ${empty.mebibytes.toFixed(0)} MiB`;
+  console.log(`CPU and memory are multiples of an empty Node.js ${process.version}, which took ${emptyUsage}.`);
   console.log(
     `Each ratio is this checkout ÷ ${revision}. Growth is the CPU time of the large input ÷ that of the small.`,
   );
@@ -75,7 +82,11 @@ export function printResults(results: readonly Result[], revision: string): bool
     const growth = small && large && large.milliseconds / small.milliseconds;
     const isLinear = (growth ?? 0) <= mostGrowth;
     const misses = [...comparisons.flatMap(describeMisses), ...(isLinear ? [] : [`MISS of a growth of ${mostGrowth}`])];
-    const cells = [name.padEnd(width), ...[small, large].map(printComparison), (growth?.toFixed(1) ?? '').padStart(6)];
+    const cells = [
+      name.padEnd(width),
+      ...[small, large].map((each) => printComparison(each, empty)),
+      (growth?.toFixed(1) ?? '').padStart(6),
+    ];
     console.log([...cells, misses.join('; ')].join('  ').trimEnd());
     passes &&= isLinear && comparisons.every(isWithinLimits);
   }

@@ -8,11 +8,14 @@ export interface Target {
   readonly reachedMemory?: number;
 }
 
-/** The first match applies. docs/architecture.md gives the reason for each known miss. */
+/** The first match applies. */
 const targets: readonly (readonly [cases: RegExp, target: Target, scale?: Scale])[] = [
+  // About 40% of a cold plan is the compilation of JavaScript.
   [/^plan worked example$/, { ratio: 0.75, reached: 1 }],
+  // A range of the throughput changes the load and the bill in every sample.
   [/^plan range of retries and rate /, { ratio: 0.33, reached: 0.6 }],
   [/^plan range of /, { ratio: 0.33 }],
+  // These add work that runs only a few times, and so is mostly compiled and not optimized.
   [/^plan --format html --cost /, { ratio: 0.6, reached: 0.8 }],
   [/^sweep --vary.* --cost /, { ratio: 0.6, reached: 0.7 }],
   // Each cell of a sweep on a log compares the bills of stored offsets and an inbox.
