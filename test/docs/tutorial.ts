@@ -1,4 +1,5 @@
-// Executes docs/tutorial.md. test/project/install.integration.test.ts does so for each way to install the package.
+// Executes docs/tutorial.md and docs/handler.md, which continues it. test/project/install.integration.test.ts does so
+// for each way to install the package.
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -12,9 +13,11 @@ import { programPath, services } from '../services.ts';
 
 type Shell = (script: string) => string;
 
-const [installation, ...steps] = [...readPage('tutorial.md').matchAll(/^```(\w*)\n(.*?)^```/gms)].map(
-  ([, language = '', text = '']) => ({ language, text }),
-);
+const pages = readPage('tutorial.md') + readPage('handler.md');
+const [installation, ...steps] = [...pages.matchAll(/^```(\w*)\n(.*?)^```/gms)].map(([, language = '', text = '']) => ({
+  language,
+  text,
+}));
 
 function openShell(cwd: string, env: NodeJS.ProcessEnv): Shell {
   return (script) => {
@@ -64,7 +67,7 @@ async function expectMetrics(project: string, database: string, read: (name: str
   const setup = prometheusSetup
     .replace('localhost:9237', exporter)
     .replace('alerts.yaml', join(project, rules))
-    .replace('payments-ledger', 'sqs-to-postgres');
+    .replace('payments-ledger', 'billing');
   const prometheus = await startPrometheus(group, { 'prometheus.yml': `global: { scrape_interval: 1s }\n${setup}` });
   const selectors = new Set(read(rules).match(/dedup_\w+\{.+?\}/g));
   expect(selectors.size).toBe(4);
@@ -84,7 +87,10 @@ export function installAsInTutorial(project: string, source: string, env: NodeJS
 export async function expectWorkingTutorial(project: string, env: NodeJS.ProcessEnv): Promise<void> {
   const PATH = [dirname(programPath('psql')), env['PATH']].join(delimiter);
   const database = await createDatabase();
-  const shell = openShell(project, { ...env, PATH, COLUMNS: '80', DATABASE_URL: database });
+  // A reader has a git identity, and the machine of a test may have none.
+  const GIT_CONFIG_GLOBAL = `${project}.gitconfig`;
+  writeFileSync(GIT_CONFIG_GLOBAL, '[user]\nname = test\nemail = test@example.com\n');
+  const shell = openShell(project, { ...env, PATH, COLUMNS: '80', DATABASE_URL: database, GIT_CONFIG_GLOBAL });
   for (const { language, text } of steps) {
     if (language === 'sh') shell(`set -e\n${text}`);
     else if (language === 'console') expectTranscript(shell, text);
@@ -92,7 +98,7 @@ export async function expectWorkingTutorial(project: string, env: NodeJS.Process
   }
 
   const read = (name: string): string => readFileSync(join(project, name), 'utf8');
-  const named = readPage('tutorial.md').match(/(?<=\bdedup\/)[\w.]+\w/g);
+  const named = pages.match(/(?<=\bdedup\/)[\w.]+\w/g);
   expect(new Set(named)).toEqual(new Set(readdirSync(join(project, 'dedup'))));
   expect(read('design.md')).toMatch(/review checklist.+Comparison with the inbox table.+Arithmetic/s);
   expect(read('dedup/consumer.queries.sql')).toMatch(/Run every 1 min.+ApproximateAgeOfOldestMessage/s);
