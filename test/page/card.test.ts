@@ -137,6 +137,13 @@ it('a flag with a duration becomes a phrase that can be the subject of a sentenc
   expect(stripTags(linkFields(planPreset('telemetry'), saving))).toBe('an inbox window of 4 d lowers the size.');
 });
 
+it('two flags of a saving become two phrases', () => {
+  const flags = [{ code: '--design time-partitioned-inbox' }, ' ', { code: '--partition-interval 1h' }];
+  expect(stripTags(linkFields(planPreset('telemetry'), flags))).toBe(
+    'time-partitioned inbox, a partition length of 1 h',
+  );
+});
+
 it('a term is defined once, and not inside a name, an attribute or a control', () => {
   const untouched = html`<p class="inbox"><a>inbox</a> <code>inbox</code> inbox.sql my_inbox ${'<b>'}</p>`;
   expect(defineTerms(html`${untouched} an inbox or the inbox</p>`).text.replace(/<button[^>]*>/, '<button>')).toBe(
