@@ -32,7 +32,7 @@ export const inbox = {
   'inbox.storeVersion': {
     kind: 'text',
     label: 'store version',
-    note: 'Server version, quoted in YAML. It selects the memory model of Redis (default 7.0) or Valkey (default 9.1). Other stores have one model for all versions.',
+    note: 'Server version, where 8 means the newest 8.x. It selects the memory model of Redis (default 7.0) or Valkey (default 9.1). Other stores have one model for all versions.',
     example: '8.2.1',
     pattern: /^\d+(\.\d+){0,3}$/,
   },
