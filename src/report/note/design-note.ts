@@ -1,5 +1,6 @@
 import type { Gate, Plan } from '../../model/index.ts';
 import { sentenceCase } from '../../model/inputs.ts';
+import { qualifyTitle } from '../answer/after-fix.ts';
 import { answerOf, type FullAnswer } from '../answer/index.ts';
 import { type LabelledLine, listParagraphs, type Part, type StepList } from '../answer/parts.ts';
 import { writeValues } from '../../profile/input-names.ts';
@@ -36,12 +37,13 @@ export function renderNote(
   { full = false }: MarkdownOptions = {},
 ): string {
   const flags = new FlagCollector(answer.plan);
+  const subjects = listSubjects(plan);
   const blocks = [
     `## ${markdownText(answer.name ?? 'Deduplication plan')}`,
     ...omitUndefined([plan.profile.description, ['Workload: ', answer.workload, '.'].flat()]).map(markdownText),
     ...answer.parts.filter(({ topic }) => topic !== 'ignored').flatMap((part) => renderPart(part, flags.reword)),
     ...listSupplements(plan, answer).map((section) => markdownSection(flags.rewordSection(section))),
-    ...renderSection('Message flow', renderDiagram(listSubjects(plan))),
+    ...renderSection(qualifyTitle('Message flow', plan, subjects[0]?.plan ?? plan), renderDiagram(subjects)),
     ...renderSection('Appendix', renderAppendix(plan, answer, flags.list())),
     ...renderSection('Details', full ? [renderDetails(plan, answer, gate)] : []),
   ];

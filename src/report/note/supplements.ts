@@ -41,7 +41,7 @@ export function listSupplements(stated: Plan, answer: FullAnswer): readonly Sect
   return omitUndefined([
     rivalSection(answer),
     arithmeticSection(stated, answer),
-    sectionOf('Other alternatives', [
+    sectionOf(qualifyTitle('Other alternatives', stated, plan), [
       ...omitUndefined([...omitted.why, compareEqualWindows(stated, comparison)]).map(paragraph),
       ...listOf(undefined, listUndiscussed(answer)),
     ]),

@@ -20,6 +20,18 @@ async function writeNote(flags: string, files: Record<string, string> = {}): Pro
 
 const readSection = (note: string, title: string) => note.split('### ').find((each) => each.startsWith(title)) ?? '';
 
+it('says which sections count the duplicates after a fix', async () => {
+  // The fix adds instances, so that a rebalance moves fewer partitions.
+  const service =
+    '--source kafka --database postgres --throughput 900/s --peak 4 --partitions 36 --rebalance-rate 12/day';
+  const listTitles = async (instances: number) =>
+    (await writeNote(`${service} --processing-time 6ms --instances ${instances}`)).match(
+      /(?<=^### )(?:Other alt|Message).+/gm,
+    );
+  expect(await listTitles(12)).toEqual(['Other alternatives, with the fix', 'Message flow, with the fix']);
+  expect(await listTitles(36)).toEqual(['Other alternatives', 'Message flow']);
+});
+
 it('opens with the parts of the summary, before the first section heading', async () => {
   const [opening = ''] = (await writeNote(six)).split('### ');
   expect(opening.match(/^(?:Workload|✓ \*\*Recommended|\| D[\w ]+|\*\*[\w ]+)/gm)).toEqual([
