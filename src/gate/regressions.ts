@@ -121,7 +121,10 @@ function findRegressions(
   const open = late.length + unread.length === 0 ? describeOpenDelays(base, stated, head) : [];
   const undeployed = describeUndeployed(base, stated);
   // A weaker guarantee or another design explains why a table is gone, and one entry under `accept` should be enough.
-  const removed = isWeaker || undeployed.length > 0 ? [] : describeRemoved(base, stated);
+  const isExplained = isWeaker || undeployed.length > 0;
+  // The tables of a design that cannot protect the handler, such as an inbox around a call, may go for one that can.
+  const replacesUseless = base.guarantee === 'none' && isStronger;
+  const removed = isExplained || replacesUseless ? [] : describeRemoved(base, stated);
   const report = (rule: RuleId, lead: string, clauses: readonly string[], needsLongerWindow: boolean): Finding[] => {
     const restate = deleted.length > 0 && rule !== 'baseline.weaker-guarantee' ? `${describeDeleted(deleted)} ` : '';
     const fix = needsLongerWindow ? `${describeFix(head)} ` : '';

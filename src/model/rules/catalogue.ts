@@ -38,7 +38,7 @@ const regressionRules = [
   {
     id: 'baseline.table-removed',
     level: 'failure',
-    when: "The change removes a table, and the new design is not the one that is recommended for the baseline's own facts. Other tables may replace a design that the new facts break.",
+    when: "The change removes a table, and the new design is not the one that is recommended for the baseline's own facts. Other tables may replace a design that the new facts break, and a stronger design one that gave no protection.",
     why: 'A fact that the same change states, such as that nothing is resent, has not been reviewed yet.',
   },
   {

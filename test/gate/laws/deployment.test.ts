@@ -61,6 +61,16 @@ test.each([
 });
 
 test.each([
+  ['provider-key', 0],
+  ['at-least-once', 1],
+])('replacing an inbox around a call by %s has %i regressions', async (design, count) => {
+  const call = 'source: sqs, database: adyen, throughput: 50/s, redrive: 4d, practices.callResults: dropped';
+  const known = accept('design.unsuitable');
+  const base = write(`${call}, design: inbox-table, window: 7d`, known);
+  expect((await review(base, write(`${call}, design: ${design}`, known))).regressions).toHaveLength(count);
+});
+
+test.each([
   [`${sqs}, redrive: 14d`, `${sqs}, redrive: 4d`],
   [`${sqs}, redrive: 2d`, `${sqs}, redrive: 4d`],
   [sqs, `${inbox}, window: 14d`],

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { compareProtection } from '../../../src/gate/regressions.ts';
 import { InputError, loadProfile } from '../../../src/index.ts';
 import { toValues } from '../../../src/model/capacity/cure.ts';
-import { assessProtection, designOf, type Plan, plan, unprinted } from '../../../src/model/index.ts';
+import { assessProtection, designOf, nameChoice, type Plan, plan, unprinted } from '../../../src/model/index.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
 import type { InputDeclaration } from '../../../src/model/inputs/input.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
@@ -33,13 +33,19 @@ const planWith = ({ profile }: Plan, changes: Parameters<typeof toValues>[0]) =>
 const tradesLossForDuplicates = ({ recommendation }: Plan, rule: string) =>
   rule === 'outbox.dual-write' && recommendation.guarantee === 'reconciled';
 
+/** Whoever follows a fix that changes the design builds that design, and the gate requires them to state it. */
+const deploy = (before: Plan, after: Plan): Plan =>
+  after.selected.key === before.selected.key || after.profile.inputs.has('design')
+    ? after
+    : plan(restate(after.profile, { design: nameChoice(designOf(after.selected)) }), unprinted);
+
 /** How a printed fix lets more messages be lost or repeated. A longer timeout counts with the window that the summary then adds. */
 export const listHarmfulFixes = (planned: Plan) =>
   planned.findings
     .filter(({ rule }) => !tradesLossForDuplicates(planned, rule))
     .flatMap(({ rule, fix }) =>
       (fix?.options ?? []).flatMap((option) => {
-        const fixed = planWith(planned, option);
+        const fixed = deploy(planned, planWith(planned, option));
         const [window] = fixed.findings.find((each) => each.rule === 'window.not-covered')?.fix?.options ?? [];
         return listRegressions(planned, window ? planWith(fixed, window) : fixed).map(
           (text) => `${rule} ${JSON.stringify(toValues(option))}: ${text}`,
