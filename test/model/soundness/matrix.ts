@@ -33,11 +33,15 @@ const planWith = ({ profile }: Plan, changes: Parameters<typeof toValues>[0]) =>
 const tradesLossForDuplicates = ({ recommendation }: Plan, rule: string) =>
   rule === 'outbox.dual-write' && recommendation.guarantee === 'reconciled';
 
-/** Whoever follows a fix that changes the design builds that design, and the gate requires them to state it. */
-const deploy = (before: Plan, after: Plan): Plan =>
-  after.selected.key === before.selected.key || after.profile.inputs.has('design')
-    ? after
-    : plan(restate(after.profile, { design: nameChoice(designOf(after.selected)) }), unprinted);
+/** A fix can lead to another design or window. The gate then requires whoever builds them to state them. */
+function listRegressionsOnceBuilt(before: Plan, after: Plan): string[] {
+  const { regressions } = compareProtection(assessProtection(before), assessProtection(after));
+  if (regressions.every(({ rule }) => rule !== 'baseline.not-deployed'))
+    return regressions.map(({ message }) => message);
+  const chosen = after.decisions.filter(({ kind }) => kind === 'chosen').map(({ input, value }) => [input, value]);
+  const built = { ...Object.fromEntries(chosen), design: nameChoice(designOf(after.selected)) };
+  return listRegressions(before, plan(restate(after.profile, built), unprinted));
+}
 
 /** How a printed fix lets more messages be lost or repeated. A longer timeout counts with the window that the summary then adds. */
 export const listHarmfulFixes = (planned: Plan) =>
@@ -45,9 +49,9 @@ export const listHarmfulFixes = (planned: Plan) =>
     .filter(({ rule }) => !tradesLossForDuplicates(planned, rule))
     .flatMap(({ rule, fix }) =>
       (fix?.options ?? []).flatMap((option) => {
-        const fixed = deploy(planned, planWith(planned, option));
+        const fixed = planWith(planned, option);
         const [window] = fixed.findings.find((each) => each.rule === 'window.not-covered')?.fix?.options ?? [];
-        return listRegressions(planned, window ? planWith(fixed, window) : fixed).map(
+        return listRegressionsOnceBuilt(planned, window ? planWith(fixed, window) : fixed).map(
           (text) => `${rule} ${JSON.stringify(toValues(option))}: ${text}`,
         );
       }),
