@@ -40,3 +40,13 @@ test('an entry under accept excuses only the change that adds it', async () => {
   expect(await listRegressions({}, head)).toEqual([]);
   expect(await listRegressions({ accept }, head)).toEqual(['baseline.weaker-guarantee']);
 });
+
+test('a late redrive of a resend is no new risk for a service that applied every resend', async () => {
+  const service = { source: 'kafka', database: 'postgres', store: 'redis', throughput: '2400/s' };
+  const planDesign = (design: string): Plan =>
+    plan(loadProfile({ values: { ...service, resendDelay: '1h', redrive: '14d', design } }));
+  const head = planDesign('stored-offsets');
+  expect(head.findings.map(({ message }) => message).join()).toContain('cannot tell whether a resend was applied');
+  const { findings } = await check(head, { baseline: planDesign('at-least-once') });
+  expect(findings.filter(({ rule }) => rule.startsWith('baseline.'))).toEqual([]);
+});

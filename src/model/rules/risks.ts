@@ -70,7 +70,11 @@ const declared = {
     limitedBy: ['consumer.shutdownTimeout'],
   },
   'late-key': { text: 'a crash repeats effects that have no key yet', count: 'duplicates.hop2' },
-  'late-redrive': { text: 'a redrive can apply a resent message again', isIncident: true },
+  'late-redrive': {
+    text: 'a redrive can apply a resent message again',
+    isIncident: true,
+    partOf: ['unhandled.upstreamResend', 'unhandled.outboxRelay'],
+  },
   'lost-offsets': {
     text: 'a consumer without its offsets skips or repeats records',
     isIncident: true,
