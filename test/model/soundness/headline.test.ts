@@ -14,6 +14,10 @@ import { firstSeed, printFlags } from './suite.ts';
 
 const write = (given: Given): string => JSON.stringify(nest(Object.entries(given)));
 
+/** The summary gives a unique key's growth in a sentence, and a table as "36 GB in a year". */
+const shortenYear = (text: string): string =>
+  text.replaceAll(/\s+/g, ' ').replace(/ to the [\d,]+ rows of a year/, ' in a year');
+
 /** The cells below a head in the first Markdown table that has it, or beside a label in the first row that has it. */
 function readCells(markdown: string, label: string): readonly string[] {
   const rows = markdown
@@ -82,7 +86,7 @@ test.each(Array.from({ length: byEffort(4, 150) }, (_, index) => firstSeed + ind
     // The summary can have a row for each table, and gives no size for a small unique key or for offsets per partition.
     if (size?.metrics.length === 1 && size.basis === undefined && built.review?.verdict !== 'impossible')
       for (const place of ['summary', 'full', 'note', 'page'] as const)
-        compare(place, outputs[place], print('size', built));
+        compare(place, shortenYear(outputs[place]), print('size', built));
     if ((await run('diff b.yaml a.yaml')).trimEnd().split('\n').length > 40) faults.push('a long diff');
 
     expect(faults, printFlags(given)).toEqual([]);
