@@ -38,7 +38,9 @@ function listRegressionsOnceBuilt(before: Plan, after: Plan): string[] {
   const { regressions } = compareProtection(assessProtection(before), assessProtection(after));
   if (regressions.every(({ rule }) => rule !== 'baseline.not-deployed'))
     return regressions.map(({ message }) => message);
-  const chosen = after.decisions.filter(({ kind }) => kind === 'chosen').map(({ input, value }) => [input, value]);
+  const chosen = after.decisions
+    .filter(({ kind }) => kind === 'chosen')
+    .map(({ input, value }) => [input, value] as const);
   const built = { ...Object.fromEntries(chosen), design: nameChoice(designOf(after.selected)) };
   return listRegressions(before, plan(restate(after.profile, built), unprinted));
 }
