@@ -94,7 +94,7 @@ systems:
       - id: reconcile-missed-events
         role: source
         fact: missed-events
-        text: Run a job that keeps one subscription per topic, and reconciles data through the Admin API once retries have ended
+        text: Run a job that keeps one subscription per topic, and reconciles data through the Admin API
         because: Shopify stops retrying and deletes a failing subscription
     facts:
       - official shopifyRetries:
