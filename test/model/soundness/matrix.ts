@@ -4,6 +4,7 @@ import { compareProtection } from '../../../src/gate/regressions.ts';
 import { InputError, loadProfile } from '../../../src/index.ts';
 import { toValues } from '../../../src/model/capacity/cure.ts';
 import { assessProtection, designOf, nameChoice, type Plan, plan, unprinted } from '../../../src/model/index.ts';
+import { hasTable } from '../../../src/model/designs/design.ts';
 import { inputs } from '../../../src/model/inputs/index.ts';
 import type { InputDeclaration } from '../../../src/model/inputs/input.ts';
 import { applies } from '../../../src/model/inputs/profile.ts';
@@ -26,6 +27,8 @@ export const listRegressions = (before: Plan, after: Plan) =>
 export const rateVerdict = (planned: Plan) =>
   Number(!planned.verdict.safe) + Number(listProblems(planned).length > 0) + Number(fails(planned));
 
+const countTables = ({ selected }: Plan) => designOf(selected).tables.filter(({ role }) => role !== 'outbox').length;
+
 const planWith = ({ profile }: Plan, changes: Parameters<typeof toValues>[0]) =>
   plan(restate(profile, toValues(changes)), unprinted);
 
@@ -33,7 +36,7 @@ const planWith = ({ profile }: Plan, changes: Parameters<typeof toValues>[0]) =>
 const tradesLossForDuplicates = ({ recommendation }: Plan, rule: string) =>
   rule === 'outbox.dual-write' && recommendation.guarantee === 'reconciled';
 
-/** A fix can lead to another design or window. The gate then requires whoever builds them to state them. */
+/** A fix can lead to another design, table or window. The gate then requires whoever builds them to state them. */
 function listRegressionsOnceBuilt(before: Plan, after: Plan): string[] {
   const { regressions } = compareProtection(assessProtection(before), assessProtection(after));
   if (regressions.every(({ rule }) => rule !== 'baseline.not-deployed'))
@@ -41,7 +44,12 @@ function listRegressionsOnceBuilt(before: Plan, after: Plan): string[] {
   const chosen = after.decisions
     .filter(({ kind }) => kind === 'chosen')
     .map(({ input, value }) => [input, value] as const);
-  const built = { ...Object.fromEntries(chosen), design: nameChoice(designOf(after.selected)) };
+  const design = designOf(after.selected);
+  const built = {
+    ...Object.fromEntries(chosen),
+    ...(hasTable(design, 'call-results') && { 'practices.callResults': 'stored' }),
+    design: nameChoice(design),
+  };
   return listRegressions(before, plan(restate(after.profile, built), unprinted));
 }
 
@@ -177,14 +185,13 @@ export function testMatrix(half: 0 | 1): void {
     });
 
     it('gains no table without a regression', () => {
-      const count = ({ selected }: Plan) => designOf(selected).tables.filter(({ role }) => role !== 'outbox').length;
-      const statesPart = /^(?:design|practices\.callResults|effect\.transactional)/;
+      const statesPart = /^(?:design|practices\.callResults)/;
       expect(
         list(
           ({ name, planned, regressions }) =>
             key !== 'outboxAlone' &&
             !statesPart.test(name) &&
-            count(planned) > count(matrix().base) &&
+            countTables(planned) > countTables(matrix().base) &&
             regressions.length === 0,
         ),
       ).toBe('');
@@ -192,13 +199,18 @@ export function testMatrix(half: 0 | 1): void {
 
     it('is no worse with a protection than without it, or with an unsafe value in its place', () => {
       const { base, cells } = matrix();
-      const isWorse = ({ name, path, planned, regressions }: Cell) =>
+      // The test above requires the gate to report a new table, such as that of offsets in place of the sink's own.
+      const isRegression = (planned: Plan) =>
+        compareProtection(assessProtection(base), assessProtection(planned)).regressions.some(
+          ({ rule }) => rule !== 'baseline.not-deployed' || countTables(planned) <= countTables(base),
+        );
+      const isWorse = ({ name, path, planned }: Cell) =>
         addsDuty.test(name)
           ? path.startsWith('outbox.') &&
             cells.some(
               (other) => other.path === path && other.isUnsafe && rateVerdict(planned) > rateVerdict(other.planned),
             )
-          : rateVerdict(planned) > rateVerdict(base) || regressions.length > 0;
+          : rateVerdict(planned) > rateVerdict(base) || isRegression(planned);
       expect(list((cell) => cell.isProtection && isWorse(cell))).toBe('');
     });
 
