@@ -7,7 +7,7 @@ import { memoizeContext } from './memoize-context.ts';
 /**
  * Combines a design with mechanisms, such as an idempotent producer. `when` decides whether the combination is a
  * candidate for a profile. By default it is one if the design is, the conditions of every mechanism can be met, and it
- * misses fewer producer-side duplicates than the design alone.
+ * misses fewer producer-side duplicates than the design alone or has its `statedPart`.
  */
 export function compose(
   key: string,
@@ -49,7 +49,8 @@ export function compose(
       when ??
       ((context) =>
         (design.combinesWhen?.(context) ?? true) &&
-        countMissedResends(composed, context) < countMissedResends(design, context) &&
+        (countMissedResends(composed, context) < countMissedResends(design, context) ||
+          mechanisms.some(({ id }) => design.statedPart?.(context.profile) === id)) &&
         mechanisms.every(({ conditions }) => isPossible(conditions(context)))),
   };
   return composed;

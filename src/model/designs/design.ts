@@ -123,6 +123,8 @@ export interface Design extends DesignComponent {
    * adding the idempotent producer as a mechanism.
    */
   readonly assumesIdempotence?: (profile: Profile) => boolean;
+  /** The id of a mechanism that the profile says is in use, and that stays even if no duplicate of its kind is counted. */
+  readonly statedPart?: (profile: Profile) => string | undefined;
   /** Whether the design is a candidate for a profile. By default, it always is. */
   readonly combinesWhen?: (context: DesignContext) => boolean;
 }

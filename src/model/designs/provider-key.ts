@@ -1,7 +1,8 @@
 // The designs that send an idempotency key to an external API (the provider), and those that reconcile duplicates.
 import { deniesProviderKey, findKeyRetention, writesAfterCall } from '../delivery/effects.ts';
+import { resendsNothing } from '../delivery/resends.ts';
 import { knowsOnlyTimeout } from '../delivery/unknown-delays.ts';
-import { choice, flag, type Profile } from '../inputs/profile.ts';
+import { choice, flag, isExplicit, type Profile } from '../inputs/profile.ts';
 import { findQuotedFact } from '../inputs/system.ts';
 import type { Condition } from '../results/design.ts';
 import { callsTable } from '../tables/call-results.ts';
@@ -185,6 +186,8 @@ export const reconcile: Design = {
   conditions: memoizeContext((context) => [reconciliation, ...listClientSettings(context, false, 0)]),
   drawback: () => 'Applies {duplicates.total} twice; each must be found and undone.',
   explain: 'reconciliation',
+  statedPart: (profile) =>
+    isExplicit(profile, 'producer.brokerWindow') && resendsNothing(profile) === undefined ? 'broker-dedup' : undefined,
   combinesWhen: (context) =>
     isACall(context) ||
     choice(context.profile, 'effect.kind') === 'broker-write' ||

@@ -147,6 +147,15 @@ const leastToReconcile: Criterion = {
   explain: explainWeakness,
 };
 
+const keepsStatedPart: Criterion = {
+  step: 'correct',
+  penalty: ({ profile }, { design }) => {
+    const part = design.statedPart?.(profile);
+    return Number(part !== undefined && !design.parts.includes(part));
+  },
+  explain: explainWeakness,
+};
+
 const exceededInStore = (context: DesignContext, { design }: CheckedDesign) =>
   listStoreChecks(context.profile, design).filter((check) => makesInfeasible(context, check));
 
@@ -238,6 +247,7 @@ export const criteria: readonly Criterion[] = [
   guardsSecondEffect,
   strongestGuarantee,
   leastToReconcile,
+  keepsStatedPart,
   fits,
   cheapEnough,
 ];

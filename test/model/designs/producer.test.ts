@@ -133,3 +133,24 @@ describe.each(['postgres', 'mysql'])('the load of an outbox in %s', (store) => {
     expect(read(deleted, 'provision.addedIops')).toBeLessThan(read(small, 'provision.addedIops') / 4);
   });
 });
+
+describe.each(['jetstream', 'sqs-fifo', 'service-bus'])('a reconciled effect behind %s', (source) => {
+  const service: Given = {
+    'workload.throughput': '50/s',
+    'source.system': source,
+    'effect.system': 'druid',
+    'effect.kind': 'broker-write',
+    'producer.brokerWindow': '2 min',
+  };
+
+  test.each<Given>([{}, { 'producer.retryRate': '0.1%' }, { 'producer.idempotent': 'true' }])(
+    "keeps the broker's stated window with %o",
+    (given) => {
+      expect(planOf({ ...service, ...given }).recommendation.key).toBe('reconcileBrokerDedup');
+    },
+  );
+
+  test('does not count on a window that resends outlast', () => {
+    expect(planOf({ ...service, 'producer.upstreamHorizon': '1 h' }).recommendation.key).toBe('reconcile');
+  });
+});
