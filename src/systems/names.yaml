@@ -247,7 +247,7 @@
         - official eventGrid:
             last-attempt: Without dead-lettering, Event Grid drops an event after 30 attempts or 24 h.
     - name: SNS to Lambda
-      words: [sns-lambda]
+      words: [sns-lambda, sns-to-lambda]
       <<: &asynchronous-invocation
         sets: { source.pushes: true }
         defaults:
@@ -266,7 +266,7 @@
               last-attempt: Lambda retries a failed asynchronous invocation twice, and then discards the event.
               event-age: Lambda retries an asynchronous invocation for up to 6 h after throttling or a system error.
     - name: S3 to Lambda
-      words: [s3-lambda]
+      words: [s3-lambda, s3-to-lambda]
       <<: *asynchronous-invocation
     - name: QStash
       words: [qstash]
