@@ -46,6 +46,7 @@ function createProject(more: Readonly<Record<string, string>> = {}): string {
       'work/main.json': '{"extends": "payments-ledger"}',
       'work/budgets.yaml': '- expression: inbox.bytes <= 1 TB\n',
       'work/prices.yaml': 'discount: 0.2\n',
+      'work/shared/orders.yaml': service,
       'work/infra/main.tf': queue('orders'),
       'work/db/schema.sql': 'CREATE TABLE processed_events (event_id uuid PRIMARY KEY);\n',
       'work/deploy/app.yaml': 'spring.kafka.consumer.max-poll-records: 50\n',
