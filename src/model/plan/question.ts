@@ -153,8 +153,8 @@ function askForCheaperRow(subject: Subject): Question | undefined {
   if (row === undefined || !isClearlyCheaper(row, toBuild, load)) return undefined;
   if (toBuild.design === findPlainInbox(stated.profile) && isInboxEnough(contextOf(stated.profile), row.design))
     return undefined;
-  // The plan of the other design would offer the user's partitions again.
-  if (needsEventTime(toBuild) && awaitsEventTime(stated)) return undefined;
+  // The plan of the other design would offer the user's unique key or partitions again.
+  if (toBuild.design.hasUniqueRow || (needsEventTime(toBuild) && awaitsEventTime(stated))) return undefined;
   // Another input, such as a declared table, can keep the name from selecting this design.
   const question = ask(subject, 'cheaper-row', listRowValues(stated, row), ({ design }) =>
     haveSameTables(design, row.design),
