@@ -41,7 +41,10 @@ describe('with a local Terraform module outside the directory of `from`', () => 
     const pipeline = await open(root, '6000', '60');
     expect(await pipeline.github()).toMatchObject({ code: 1 });
     const [shown] = pipeline.comment.split('<details>');
-    expect(shown).toMatch(/2 passed, 1 failed.*✗ services\/billing.yaml.*15 min.*envs\/prod\/main.tf:3/s);
+    // AWS advises six times the timeout of the function, which is 15 min.
+    expect(shown).toMatch(
+      /2 passed, 1 failed.*✗ services\/billing.yaml.*Fix: [^\n]*envs\/prod\/main.tf:3[^\n]*1 h 30 min/s,
+    );
     expect(shown).not.toMatch(/shipping|audit/);
   });
 
